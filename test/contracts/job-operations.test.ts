@@ -74,7 +74,7 @@ describe("J7: a job that is deleted", () => {
     const ops = paths.map((path) => ({ op: "delete", path, recursive: true }) as const);
     await expect(copse.multi(ops)).rejects.toMatchObject({ path: "/missing" });
     await running.done();
-    expect(await jobs.put("twin", { key: "a" })).toBe(retried);
+    expect(await jobs.put("retried", { key: "a" })).toBe(retried);
     expect(await takeAll()).toEqual(["waits", "retried"]);
   });
 
@@ -287,7 +287,7 @@ describe("J2: a key", () => {
     const { hub, copse, jobs } = await queue();
     const key = "user/ü@example.com";
     const path = await jobs.put("first", { key, delayMs: 1_000 });
-    const again = () => hub.until(workQueue(copse, "/q", { jobsMax: 1 }).put("second", { key }));
+    const again = () => hub.until(workQueue(copse, "/q", { jobsMax: 1 }).put("first", { key }));
     expect(await again()).toBe(path);
     hub.restart();
     await hub.advance(2_000);
@@ -310,7 +310,7 @@ describe("J2: a key", () => {
     });
     await cancelJob(copse, "/q", second);
     expect(await retryJob(copse, "/q", nameOf(path))).toBe(path);
-    expect(await jobs.put("third", { key: "a" })).toBe(path);
+    expect(await jobs.put("first", { key: "a" })).toBe(path);
   });
 
   it("is refused clearly if it is invalid", async () => {

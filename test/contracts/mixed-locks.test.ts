@@ -1,31 +1,71 @@
-/** A plain lock and a read-write lock at one path ignore each other, and everyone is told so. */
+/** Two kinds of lock on one path, on simulated time. */
 
 import type { Copse } from "@copse/client";
 import { standingOf } from "@copse/client/path";
-import { type Lock, lock, tryLock } from "@copse/recipes/lock";
+import { lock } from "@copse/recipes/lock";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
-import { TestEnsemble } from "@copse/testing";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { reservations } from "@copse/recipes/reservations";
+import { semaphore } from "@copse/recipes/semaphore";
+import { workQueue } from "@copse/recipes/work-queue";
+import { testEnsemble } from "@copse/testing";
+import { expect, it, onTestFinished } from "vitest";
 
-type Take = (copse: Copse, path: string) => Promise<Lock>;
+const path = "/locks/a";
+const terms = { owner: "ann", ttlMs: 60_000 };
+const takes: Record<string, (copse: Copse) => Promise<{ close(): Promise<unknown> } | null>> = {
+  lock: (copse) => lock(copse, path),
+  "lock with Curator's names": (copse) => lock(copse, path, { naming: "curator" }),
+  "read-write lock, reading": (copse) => readLock(copse, path),
+  "read-write lock, writing": (copse) => writeLock(copse, path),
+  semaphore: (copse) => semaphore(copse, path, { permits: 2 }),
+  reservation: async (copse) => {
+    const folder = reservations(copse, "/locks");
+    const token = await folder.take("a", terms);
+    return token === null ? null : { close: () => folder.release("a", { owner: "ann" }) };
+  },
+};
+const kindOf = (name: string): string => /^(read-write lock|\w+)/.exec(name)![0];
+const pairs = Object.keys(takes)
+  .flatMap((first) => Object.keys(takes).map((second) => [first, second] as const))
+  .filter(([first, second]) => kindOf(first) !== kindOf(second));
 
-it.each<[string, Take, Take, number]>([
-  ["/lock-first", lock, writeLock, 1],
-  ["/reader-first", readLock, lock, 1],
-  ["/only-readers", readLock, readLock, 0],
-])("[L1] a program may nest both at %s, and nobody waits", async (path, outer, inner, warnings) => {
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  const hub = new TestEnsemble();
-  const copse = await hub.connect();
-  await outer(copse, path);
-  await (await inner(copse, path)).close();
-  await inner(copse, path);
-  await hub.advance(5_000);
-  expect(warned.mock.calls.flat()).toEqual(Array(warnings).fill(expect.stringContaining(path)));
-  expect(hub.member().tree.queues.at(path)!.longestWaiter).toBeUndefined();
-  expect((await copse.queues()).queues[0]).not.toHaveProperty("gaveUp");
-  if (warnings > 0) expect(await tryLock(copse, path)).toBeNull();
+async function twoClients() {
+  const hub = await testEnsemble({ members: 3 });
+  onTestFinished(() => hub.close());
+  return { hub, one: await hub.connect(), other: await hub.connect() };
+}
+
+it.each(pairs)("[L24] beside a %s, a %s is refused until that has ended", async (first, second) => {
+  const { hub, one, other } = await twoClients();
+  const held = await hub.until(takes[first]!(one));
+  const beside = hub.until(takes[second]!(other));
+  if (second === "reservation") expect(await beside).toBeNull();
+  else
+    await expect(beside).rejects.toThrow(`BAD_ARGUMENTS: the path is in use by a ${kindOf(first)}`);
+  await hub.until(held!.close());
+  // The folder of a lock with Curator's names stays, because Curator expects that.
+  if (first.includes("Curator")) await hub.until(one.delete(path));
+  expect(await hub.until(takes[second]!(other))).not.toBeNull();
+});
+
+it("[L24] a plain create of another kind's place is refused too", async () => {
+  const { hub, one, other } = await twoClients();
+  await hub.until(lock(one, path));
+  const create = (name: string) =>
+    hub.until(other.create(`${path}/${name}`, "", { ephemeral: true, sequential: true }));
+  await expect(create("write-")).rejects.toMatchObject({ code: "BAD_ARGUMENTS", path });
+  await expect(create("note-")).resolves.toBeDefined();
+});
+
+it("[L24] a lock may guard a value, a folder with a TTL, a queue, or other kinds below it", async () => {
+  const { hub, one, other } = await twoClients();
+  await hub.until(one.create("/value", "1"));
+  await hub.until(one.create("/fleeting", null, { ttl: 60_000 }));
+  await hub.until(workQueue(one, "/queue").put("a"));
+  await hub.until(workQueue(one, "/queue").take());
+  await hub.until(semaphore(one, "/top/below", { permits: 1 }));
+  for (const at of ["/value", "/fleeting", "/queue", "/top", "/top/below/queue"])
+    expect((await hub.until(lock(other, at))).isHeld, at).toBe(true);
 });
 
 it.each([

@@ -37,7 +37,7 @@ function block(ms: number): void {
 
 describe("a lock's signal", () => {
   it("is aborted at the first check after the event loop was blocked for longer than the session", async () => {
-    const client = await connect(hub.url, { sessionTimeoutMs: 4_000 });
+    const client = await connect(hub.url, { sessionTimeoutMs: 4_000, pingThread: false });
     const held = await lock(client, "/locks/blocked");
     held.check();
     block(4_500);

@@ -235,7 +235,8 @@ it("X10: a standby keeps the session that a killed worker has stored with keep",
   // Another death shows how long a watchdog would need.
   await plain.kill9();
   await lock(other, plain.path, soon);
-  expect([await tryLock(other, worker.path), standby.sessionId]).toEqual([null, key.id]);
+  await standby.sync();
+  expect(standby.sessionId).toBe(key.id);
   expect(worker.err).toContain("the option keep");
   await standby.close();
 });

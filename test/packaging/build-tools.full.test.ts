@@ -2,6 +2,7 @@
 import { cpSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { blockedHolder } from "../support/blocked-holder.ts";
 import { blocksOfPage } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, serve } from "../support/processes.ts";
@@ -35,7 +36,7 @@ beforeAll(async () => {
   const scripts = { show: "printenv COPSE_URL VITE_COPSE_URL" };
   save("package.json", JSON.stringify({ name: "app", packageManager: "npm@10.9.0", scripts }));
   const tools =
-    "jest@30 jest-environment-jsdom@30 @testing-library/react@16 @testing-library/dom@10 @babel/preset-env@7 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
+    "jest@30 jest-environment-jsdom@30 @testing-library/react@16 @testing-library/dom@10 @babel/preset-env@7 vitest@4 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
   await shell(
     `npm install --no-audit --no-fund "./$(npm pack --allow-git=all '${gitUrl}' | tail -1)" ${tools}`,
   );
@@ -99,35 +100,55 @@ it("Turborepo passes the hub's URL to its tasks", async () => {
   expect(out.match(/show: ws:/g)).toHaveLength(2);
 });
 
+it.each([
+  ["Jest", "jest --detectOpenHandles blocked.test"],
+  ["Vitest", "NO_COLOR=1 vitest run --globals blocked.test"],
+])("%s keeps a lock in a block, and exits", async (_, line) => {
+  const { url } = await serve(temporaryFolder("blocked"), await freePort());
+  const test = `test("block", async () => expect(await holdBlocked("${url}")).toBe("held"), 60_000);`;
+  save("blocked.test.js", blockedHolder("copse") + test);
+  cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
+  const out = await shell(line);
+  expect(out).toContain("1 passed");
+  expect(out).not.toMatch(/open handle|did not exit/);
+});
+
 it("an ESM bundle of esbuild connects, and starts a hub", async () => {
   save("app.js", `${usingHub} console.log(await useHub());`);
   await shell(lineWith("esbuild"));
   expect(await shell("node out/app.mjs")).toBe("/works");
 });
 
-it.each(["turbopack", "webpack"])("Next's standalone output starts a hub (%s)", async (bundler) => {
-  const hub = join(temporaryFolder("standalone"), "hub");
-  await copseOffline("init", hub, "--listen", `127.0.0.1:${await freePort()}`);
-  save("next.config.mjs", `export default { output: "standalone", ${lineWith("Tracing")} };`);
-  save("app/route.js", "export const GET = () => new Response();");
-  save(
-    "instrumentation.js",
-    `export async function register() {
+it.each(["turbopack", "webpack"])(
+  "Next's standalone output starts a hub and a thread (%s)",
+  async (bundler) => {
+    const hub = join(temporaryFolder("standalone"), "hub");
+    await copseOffline("init", hub, "--listen", `127.0.0.1:${await freePort()}`);
+    save("next.config.mjs", `export default { output: "standalone", ${lineWith("Tracing")} };`);
+    const { url } = await serve(temporaryFolder("blocked"), await freePort());
+    const route = `export const POST = async () => new Response(await holdBlocked("${url}"));`;
+    save("app/route.js", blockedHolder("copse") + route);
+    save(
+      "instrumentation.js",
+      `export async function register() {
       if (process.env.NEXT_RUNTIME === "nodejs") {
         const { startHub } = await import("copse/hub");
         console.log("inspector", (await startHub({ config: "${hub}/copse.json" })).page);
       }
     }`,
-  );
-  expect(await shell(`next build --${bundler}`)).not.toMatch(/warning/i);
-  // As in a container, which has nothing of the build's folder.
-  const cwd = join(hub, "../server");
-  renameSync(join(app, ".next/standalone"), cwd);
-  renameSync(app, `${app}-away`);
-  onTestFinished(() => renameSync(`${app}-away`, app));
-  const env = { ...userEnv, HOSTNAME: "127.0.0.1", PORT: String(await freePort()) };
-  const [, page] = await new Process("node", ["server.js"], { cwd, env }).printed(
-    /inspector (\S+)/,
-  );
-  expect((await fetch(page!)).status).toBe(200);
-});
+    );
+    expect(await shell(`next build --${bundler}`)).not.toMatch(/warning/i);
+    // As in a container, which has nothing of the build's folder.
+    const cwd = join(hub, "../server");
+    renameSync(join(app, ".next/standalone"), cwd);
+    renameSync(app, `${app}-away`);
+    onTestFinished(() => renameSync(`${app}-away`, app));
+    const env = { ...userEnv, HOSTNAME: "127.0.0.1", PORT: String(await freePort()) };
+    const [, page] = await new Process("node", ["server.js"], { cwd, env }).printed(
+      /inspector (\S+)/,
+    );
+    expect((await fetch(page!)).status).toBe(200);
+    const posted = await fetch(`http://127.0.0.1:${env.PORT}`, { method: "POST" });
+    expect(await posted.text()).toBe("held");
+  },
+);

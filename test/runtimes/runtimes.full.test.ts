@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { connect } from "@copse/client";
 import { build } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { blockedHolder } from "../support/blocked-holder.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
@@ -58,7 +59,7 @@ describe("the packages in", () => {
   it.each([
     ["bun", []],
     ["deno", ["run", "--allow-all"]],
-  ] as const)("%s pass the suite", async (name, args) => {
+  ] as const)("%s pass the suite, and keep a lock in a block", async (name, args) => {
     cpSync(join(root, "test/packaging/suite.js"), join(installed, "suite.js"));
     write({
       "run.js":
@@ -66,6 +67,12 @@ describe("the packages in", () => {
     });
     const run = new Process(binary(name), [...args, "run.js", hub.url], { cwd: installed });
     expect([await run.exited, run.out.trim()]).toEqual([0, String(checksInSuite)]);
+    write({
+      "block.js": `${blockedHolder("@copse")} console.log(await holdBlocked("${hub.url}"));`,
+    });
+    const blocked = new Process(binary(name), [...args, "block.js"], { cwd: installed });
+    expect([await blocked.exited, blocked.out.trim()]).toEqual([0, "held"]);
+    expect(blocked.err).not.toMatch(/fail|error/i);
   });
 
   it("workerd connect, read, follow and lock within one request", async () => {

@@ -150,6 +150,7 @@ class Run {
           () => build.semaphore(copse, "/semaphore", { permits: 2 }),
           copse,
         ),
+      "kinds of lock": (copse) => this.#contend("any kind", 1, () => this.#anyKind(copse), copse),
       "read-write lock": (copse, _, build) => this.#shareOrWrite(copse, build),
       election: (copse, _, build) => this.#campaign(copse, build),
       "double barrier": (copse) => this.#meet(copse),
@@ -271,6 +272,16 @@ class Run {
     copse: Copse,
   ): Promise<void> {
     await this.#repeat(async () => this.#hold(name, most, await take(), copse), copse);
+  }
+
+  /** The hub refuses the second kind, and `#repeat` tries again. */
+  #anyKind(copse: Copse): Promise<Holding> {
+    const takes = [
+      () => lock(copse, "/kinds"),
+      () => writeLock(copse, "/kinds"),
+      () => semaphore(copse, "/kinds", { permits: 1 }),
+    ];
+    return this.#random.pick(takes)();
   }
 
   async #lockKeys(copse: Copse): Promise<void> {

@@ -103,6 +103,49 @@ describe("on a hub", () => {
     },
   );
 
+  /** Each of the two comes first once. Returns what the second has got. */
+  async function besideCopse(start: (zookeeper: string) => Process): Promise<unknown[]> {
+    const hub = await serveZookeeper();
+    const copse = await connect(hub.url);
+    const got = async (run: Process) => (await run.printed(/got (\w+)\n/, 60_000))[1];
+    const held = await lock(copse, "/locks/key");
+    const second = start(hub.zookeeper);
+    const theirs = await got(second);
+    second.child.stdin!.end("\n");
+    await second.exited;
+    await held.close();
+    expect(await got(start(hub.zookeeper))).toBe("True");
+    const ours = await tryLock(copse, "/locks/key").catch(({ code }) => code);
+    await copse.close();
+    return [theirs, ours];
+  }
+
+  it.runIf(hasKazoo).each(["Lock", "ReadLock"])(
+    "[L24] kazoo's %s never holds beside copse's",
+    async (kind) => {
+      expect(await besideCopse((at) => runPython("other_names.py", at, kind))).toEqual([
+        "refused",
+        "BAD_ARGUMENTS",
+      ]);
+    },
+  );
+
+  it.runIf(hasKazoo)("[L24] ZooKeeper's clients don't refuse each other", async () => {
+    const hub = await serveZookeeper();
+    await runPython("other_names.py", hub.zookeeper, "Lock").printed(/got True/);
+    const guide = readFileSync(`${root}/apps/docs/operating/zookeeper.md`, "utf8");
+    const run = runPython("held_lock.py", hub.zookeeper, /class SharedLock[^`]*/.exec(guide)![0]);
+    expect((await run.printed(/tried (\w+)\n/))[1]).toBe("True");
+  });
+
+  withJava("[L24] Curator's locks never hold beside copse's", async () => {
+    const beside = (kind: string) =>
+      besideCopse((at) => runJava(`${import.meta.dirname}/OtherNames.java`, at, kind));
+    expect(await beside("mutex")).toEqual(["False", null]);
+    expect(await beside("write")).toEqual(["refused", "BAD_ARGUMENTS"]);
+    expect(await beside("semaphore")).toEqual(["refused", "BAD_ARGUMENTS"]);
+  });
+
   withJava("Curator works with its recipes", async () => {
     const hub = await serveZookeeper();
     const run = runJava(`${import.meta.dirname}/Recipes.java`, hub.zookeeper);

@@ -22,7 +22,7 @@ function startThread(beatAt = 0, isSilent = (_dial: number) => false) {
       close = () => dials.closed++;
     },
   };
-  runThread(host as unknown as typeof globalThis, ["copse.v1"], cells, blockedShare);
+  runThread(host as unknown as typeof globalThis, () => ["copse.v1"], cells, blockedShare);
   const memory = new BigInt64Array(new SharedArrayBuffer(8 * Object.keys(cells).length));
   const proof = () => [cells.provedAt, cells.provedWall].map((cell) => Number(memory[cell]));
   memory[cells.beatAt] = BigInt(beatAt);

@@ -56,7 +56,7 @@ export class PublishedStatus {
   /** The messages without the fields that change with time alone. */
   get #essence(): string {
     const essence = [...this.#messages.values()].map((message) =>
-      message.kind === "status" ? [message.zxid, message.isPressed] : message,
+      message.kind === "status" ? [message.zxid, message.isPressed, message.isRepeating] : message,
     );
     return JSON.stringify(essence);
   }

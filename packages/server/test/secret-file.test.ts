@@ -8,12 +8,13 @@ it.each([
   [`# Managed by Puppet\r\n${secret}\r\n`, 1],
   [`${secret}\n; written at the last deploy\n`, 2],
   [`####################\n${secret}`, 1],
+  [`${secret}\n#${secret}\n`, 2],
   [`\n${secret} # the old one, for now`, 2],
 ])("%j has a comment in line %d", (text, line) => {
   expect(() => refuseComments(text, "file")).toThrow(`file: line ${line} has a comment`);
 });
 
-it.each([`//${secret}\r\n#${secret} \n`, "a passphrase with several words"])(
+it.each([`//${secret}\r\n${secret}#1 \n`, "a passphrase with several words"])(
   "%j has no comment",
   (text) => expect(() => refuseComments(text, "file")).not.toThrow(),
 );

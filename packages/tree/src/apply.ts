@@ -29,6 +29,7 @@ import { configPath, type EnsembleTable } from "./ensemble.ts";
 import { txnFormat } from "./formats.ts";
 import { isSameRequest } from "./large-value.ts";
 import type { Change } from "./operations/change.ts";
+import { removeFormerPlaces } from "./operations/former-places.ts";
 import { showConfig } from "./operations/reconfigure.ts";
 import { recordHistory } from "./operations/record-history.ts";
 import { Work } from "./operations/work.ts";
@@ -49,7 +50,7 @@ import type {
   Txn,
   WriteTxn,
 } from "./txn.ts";
-import { opOf } from "./write-ops.ts";
+import { hasTtl, opOf } from "./write-ops.ts";
 import { room, type Znode } from "./znode.ts";
 
 export interface TxnResult {
@@ -228,7 +229,7 @@ function execute(tree: Tree, txn: WriteTxn, session: Session, at: number): TxnRe
   const result = opOf(write).apply(work, write, { txn, caller, session, at });
   if (isRefusal(result)) {
     if (work.isUnchecked) return overtaken(tree);
-    if (result.code === "NODE_EXISTS") keepFolder(tree, result);
+    if (result.code === "NODE_EXISTS" && !isOfReservation(txn)) keepFolder(tree, result);
     return refused(tree, result);
   }
   const applied = done(work, result);
@@ -237,6 +238,13 @@ function execute(tree: Tree, txn: WriteTxn, session: Session, at: number): TxnRe
     for (const place of work.left)
       if (place.znode.kind.owner !== session.id) tree.brokenLocks.note(place);
   return applied;
+}
+
+/** Its client wants the path for itself, so a kept folder would look taken for ever. */
+function isOfReservation({ write, format }: WriteTxn): boolean {
+  return (
+    (format ?? txnFormat.first) >= txnFormat.lockKinds && opOf(write).named(write).some(hasTtl)
+  );
 }
 
 /** A client whose create has found a transient folder relies on it, as if it had created it. */
@@ -308,6 +316,7 @@ function moveSession(tree: Tree, txn: OpenTxn, time: number): TxnResult {
   session.connection = txn.connection;
   session.timeoutMs = txn.timeoutMs;
   tree.identify(session, held, work.zxid);
+  if (txn.format === txnFormat.reloads) removeFormerPlaces(work, session);
   return done(work, {});
 }
 

@@ -13,8 +13,8 @@ import { cronStateBytesMax, cronStateIn, keySuffixIn } from "@copse/protocol/lay
 import { SortedList } from "./collections/sorted-list.ts";
 import type { Znode } from "./znode.ts";
 
-/** `job` is the lease of a job. `foreign` is a place of kazoo, which shares no queue with ours. */
-type ListedLane = QueueLane | "job" | "foreign";
+/** `job` is the lease of a job. `foreign` is a place of kazoo or Curator that ours don't wait for. */
+export type ListedLane = QueueLane | "job" | "foreign";
 
 export interface QueuedZnode {
   readonly path: string;
@@ -47,7 +47,7 @@ const admittedMax = 1_024;
 const orderDigits = 16;
 const numbered = /^(.*[-_])(\d{10}|[1-9]\d{10,15})$/;
 const foreignPrefix =
-  /^(?:_c_[\da-f-]{36}-|[\da-f]{32}(?:-|__))?(?:r?lock|read|write|lease)(?:-|__)$/;
+  /^(?:_c_[\da-f-]{36}-|[\da-f]{32}(?:-|__))?(?:r?lock|read|write|lease|__READ|__WRIT)(?:-|__)$/;
 
 export class Queue {
   readonly path: string;
@@ -66,11 +66,6 @@ export class Queue {
 
   count(lane: ListedLane): number {
     return this.#lanes.get(lane)?.size ?? 0;
-  }
-
-  /** True if a plain lock and a read-write lock share the folder. Each has its own holders. */
-  get isMixed(): boolean {
-    return this.count("lock") > 0 && this.count("read") + this.count("write") > 0;
   }
 
   first(lane: ListedLane): QueuedZnode | undefined {
@@ -243,7 +238,7 @@ export class Queues {
     const { name, parent } = ephemeral;
     const key = keySuffixIn(name);
     const [, prefix, number] = numbered.exec(name.slice(0, name.length - key.length)) ?? [];
-    const lane = prefix === undefined ? null : listedLaneOf(prefix, parent!);
+    const lane = prefix === undefined ? null : listedLaneOf(prefix, parent!.name);
     if (lane === null || parent!.parent === null) return;
     const folder = parentOf(path);
     let queue = this.#queues.get(folder);
@@ -307,8 +302,14 @@ export function besides(folder: string, name: string): string {
   return joinPath(parentOf(folder), name);
 }
 
-function listedLaneOf(prefix: string, folder: Znode): ListedLane | null {
-  if (prefix === jobPrefix) return folder.name === folderName.leases ? "job" : null;
+/** The lane that an ephemeral with this name would have in a folder with that name. */
+export function laneOfPlace(name: string, folder: string): ListedLane | null {
+  const prefix = numbered.exec(name)?.[1];
+  return prefix === undefined ? null : listedLaneOf(prefix, folder);
+}
+
+function listedLaneOf(prefix: string, folder: string): ListedLane | null {
+  if (prefix === jobPrefix) return folder === folderName.leases ? "job" : null;
   return laneOf(prefix) ?? (foreignPrefix.test(prefix) ? "foreign" : null);
 }
 

@@ -63,11 +63,13 @@ export interface OpenTxn {
   readonly wall?: number;
   /** Of one token subject. A move has it only with the format `lateLogins`. */
   readonly sessionsMax?: number;
+  /** A move with `reloads` also deletes the session's places. */
   readonly format?:
     | typeof txnFormat.stricterChecks
     | typeof txnFormat.identities
     | typeof txnFormat.logins
-    | typeof txnFormat.lateLogins;
+    | typeof txnFormat.lateLogins
+    | typeof txnFormat.reloads;
 }
 
 export interface EndTxn {

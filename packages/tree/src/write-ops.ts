@@ -10,9 +10,11 @@ import {
   type Delete,
   demanded,
   isMasked,
+  nameOf,
   type Permission,
   type Refusal,
   type SingleWrite,
+  sequenceSuffix,
   type Write,
   type WriteResult,
 } from "@copse/protocol";
@@ -47,6 +49,7 @@ import { tryUndo, undo, undoingWrites, undoRuleRefusal } from "./operations/undo
 import type { Work } from "./operations/work.ts";
 import { authenticate, endAnySession, logOut, revoke } from "./operations/write-identities.ts";
 import { isRulesWrite, writeRules } from "./operations/write-rules.ts";
+import { laneOfPlace } from "./queues.ts";
 import { reservedKindAt } from "./reserved.ts";
 import type { Session } from "./session-table.ts";
 import type { Tree } from "./tree.ts";
@@ -393,6 +396,20 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
 /** The row accepts only writes of this write's op. */
 export function opOf({ op }: AnyWrite): WriteOp {
   return writeOps[op] as WriteOp;
+}
+
+export function hasTtl(write: SingleWrite): boolean {
+  return write.op === "create" && write.ttl !== null;
+}
+
+/** True if the format after `heldFormatMin` changes the write's checks. */
+export function isRevisedLately(write: AnyWrite): boolean {
+  if (write.op === "multi") return write.ops.some(isRevisedLately);
+  if (write.op === "returnJob") return write.isUnstarted === true;
+  if (write.op !== "create") return ["acquire", "putUniqueJob", "revoke"].includes(write.op);
+  if (!write.isEphemeral) return hasTtl(write);
+  const name = nameOf(write.isSequential ? write.path + sequenceSuffix(0) : write.path);
+  return laneOfPlace(name, "") !== null;
 }
 
 /** The single writes that any op would make in this state. */

@@ -59,22 +59,18 @@ it("a place is granted exactly when no conflicting place is ahead of it", () => 
       );
       if (queue === undefined) continue;
       expect(hub.queues.contended.has(queue) || list.length === 1).toBe(true);
-      const has = (...wanted: Lane[]): boolean =>
-        list.some(({ lane }) => wanted.includes(lane as Lane));
       expect({
         first: pathsOf(queue.places(3)),
         blocked: pathsOf(list.filter((place) => queue.isBlocked(place))),
         blockers: lanes.map((lane) => queue.blockerOf(lane)?.path),
         waiter: queue.longestWaiter?.path,
         lane: pathsOf(queue.from(list[0]!)),
-        isMixed: queue.isMixed,
       }).toEqual({
         first: pathsOf(list.slice(0, 3)),
         blocked: pathsOf(blocked()),
         blockers: lanes.map((lane) => list.findLast((place) => conflicts(place.lane, lane))?.path),
         waiter: blocked().find(({ lane }) => lane !== "candidate")?.path,
         lane: pathsOf(list.filter(({ lane }) => lane === list[0]!.lane)),
-        isMixed: has("lock") && has("read", "write"),
       });
     }
   });

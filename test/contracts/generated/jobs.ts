@@ -324,7 +324,9 @@ export class JobsModel implements Model {
     try {
       known.path = await stage.build.workQueue(stage.rig.admin, queue).put(data, { delayMs, key });
     } catch (error) {
-      if (stage.isCalm) stage.violate("quiet", "a put is refused", error);
+      // Each job has other data, so a key that is in use refuses it.
+      const isTwin = key !== undefined && (error as { code?: string }).code === "NODE_EXISTS";
+      if (stage.isCalm && !isTwin) stage.violate("quiet", "a put is refused", error);
       return null;
     }
     const twin = [...this.#open].find(
@@ -333,7 +335,6 @@ export class JobsModel implements Model {
         one.key === key &&
         (one.path === known.path || this.#isIn("jobs", one)),
     );
-    if (twin?.path === known.path) return null;
     if (twin !== undefined) stage.violate("safe", "two jobs have one key");
     this.#open.add(known);
     return known;

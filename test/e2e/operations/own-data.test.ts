@@ -98,6 +98,65 @@ it("[A22] a restored hub repeats the revocations, but not those that were lifted
   }
 });
 
+it("[A22] an edge and a member without the file admit no revoked token either", async () => {
+  const top = join(temporaryFolder("three"), "hub");
+  const port = await freePort();
+  const addresses = ["127.0.0.22", "127.0.0.23", "127.0.0.24"].map((host) => `${host}:${port}`);
+  await copseOffline("init", top, "--members", addresses.join());
+  const folders = fs
+    .readdirSync(top)
+    .filter((name) => name.startsWith("127."))
+    .sort()
+    .map((name) => join(top, name));
+  const configs = folders.map((folder) => join(folder, "copse.json"));
+  const admin = ["--config", configs[0]!];
+  const members = await Promise.all(configs.map((config) => serveFolder(config)));
+  const auth = [{ scheme: "token", credential: await tokenFrom(configs[0]!, "eve", "admin") }];
+  const backup = join(top, "saved.snap");
+  await copseOffline("snapshot", "save", backup, ...admin);
+  await copseOffline("revoke", "eve", ...admin);
+  await until(() => fs.existsSync(join(folders[0]!, "had-data.revocations")));
+  for (const member of members) await member.kill9();
+  let cluster: string[] = [];
+  for (const [at, folder] of folders.entries()) {
+    remove(join(folder, "data"));
+    if (at > 0) fs.rmSync(join(folder, "had-data.revocations"), { force: true });
+    const { id, peers } = JSON.parse(fs.readFileSync(configs[at]!, "utf8"));
+    const place = ["--data", join(folder, "data"), "--id", id, "--peers", peers, ...cluster];
+    const restored = await copseOffline("snapshot", "restore", backup, ...place);
+    cluster = ["--cluster-id", /--cluster-id (\S+)/.exec(restored.out)?.[1] ?? cluster[1]!];
+    expect(restored.code, restored.err).toBe(0);
+  }
+  // The first member has the file and one edge, and makes the majority with the second.
+  const outcomes = addresses.slice(0, 2).map(async (address) => {
+    for (;;) {
+      const tried = await RawClient.connect(`ws://${address}`, { auth }).catch(() => null);
+      const code = tried === null ? "UNAVAILABLE" : tried.session["error"]?.code;
+      if (code !== "UNAVAILABLE") return code;
+    }
+  });
+  await Promise.all([serveFolder(configs[0]!, "--edges", "1"), serveFolder(configs[1]!)]);
+  expect(await Promise.all(outcomes)).toEqual(["AUTH_FAILED", "AUTH_FAILED"]);
+});
+
+it("[A21] a hub of init on loopback serves only admins after rules remove", async () => {
+  const { url, config } = await newFolder();
+  const auth = [{ scheme: "token", credential: await tokenFrom(config, "w", "worker") }];
+  await serveFolder(config);
+  const codes = () =>
+    Promise.all(
+      [{ auth }, { readOnly: true }].map(
+        async (how) => (await RawClient.connect(url, how)).session["error"]?.code,
+      ),
+    );
+  expect(await codes()).toEqual([undefined, undefined]);
+  expect((await copseOffline("rules", "remove", "--config", config)).code).toBe(0);
+  expect(await codes()).toEqual(["UNAVAILABLE", "UNAVAILABLE"]);
+  const rules = join(config, "../rules.json");
+  expect((await copseOffline("rules", "set", rules, "--config", config)).code).toBe(0);
+  expect(await codes()).toEqual([undefined, undefined]);
+});
+
 it("[O27] only a hub with credentials notes its --data in the state folder", async () => {
   const [plain, guarded] = [temporaryFolder("plain"), temporaryFolder("guarded")];
   const identity = ["--identity", openIdentityFile()];

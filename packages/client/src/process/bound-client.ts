@@ -1,5 +1,5 @@
 /**
- * The event loop's side of a bound client: it writes the beat, and reads the thread's proofs. It
+ * The event loop's side of a client that the thread serves: it writes the beat, and reads the thread's proofs. It
  * tells the thread and the watchdog about each session.
  *
  * Invariant: each session has its own shared memory, so a proof never extends a later session.
@@ -18,6 +18,7 @@ import type { TrialPing } from "./trial-ping.ts";
 import type { Watchdog } from "./watchdog.ts";
 
 const beatMs = 100;
+export const blockedMsDefault = 300_000;
 
 function steadyMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
@@ -27,7 +28,8 @@ export class BoundClient implements SessionStandIn {
   readonly #session: ClientSession;
   readonly #thread: Worker;
   readonly #timer: NodeJS.Timeout;
-  blockedMsMax: number;
+  readonly #onClosed: () => void;
+  blockedMsMax: number = blockedMsDefault;
   ended: Promise<unknown> | undefined;
   watchdog: Watchdog | undefined;
   trial: TrialPing | undefined;
@@ -42,12 +44,17 @@ export class BoundClient implements SessionStandIn {
   /** The oldest release, and since when it has waited for a connection. */
   #release: { readonly request: PendingRequest; readonly at: number } | null = null;
 
-  constructor(session: ClientSession, thread: Worker, blockedMsMax: number) {
+  constructor(session: ClientSession, thread: Worker, onClosed: () => void) {
     this.#session = session;
     this.#thread = thread;
-    this.blockedMsMax = blockedMsMax;
+    this.#onClosed = onClosed;
     this.#timer = setInterval(() => this.#beat(), beatMs).unref();
     session.standIn = this;
+  }
+
+  /** True after `bindToProcess`. Otherwise the thread only pings for it. */
+  get isBound(): boolean {
+    return this.trial !== undefined;
   }
 
   get hasResumed(): boolean {
@@ -60,7 +67,8 @@ export class BoundClient implements SessionStandIn {
     return isRecent || this.hasResumed;
   }
 
-  update(isConnected: boolean): void {
+  update(isConnected: boolean, isClosed = false): void {
+    if (isClosed) return this.#onClosed();
     const { credentials, cluster, timeoutMs } = this.#session.facts;
     if (credentials?.id !== this.#terms?.id) this.#endSession();
     if (credentials === null) return;
@@ -77,7 +85,8 @@ export class BoundClient implements SessionStandIn {
     this.#timeRelease();
     const { urls, greeting } = this.#terms;
     this.#post();
-    hostNames.prepare(urls, () => this.#post());
+    // A look-up can delay the exit, which a program without `bindToProcess` has not accepted.
+    if (this.isBound) hostNames.prepare(urls, () => this.#post());
     this.watchdog?.update(this, { cluster, urls, greeting });
     if (isConnected) this.trial?.look();
   }
@@ -95,7 +104,7 @@ export class BoundClient implements SessionStandIn {
     const resumes = this.#read(cells.resumes);
     if (resumes === this.#seenResumes) return;
     this.#seenResumes = resumes;
-    this.#session.reconnect("the thread of bindToProcess has resumed the session");
+    this.#session.reconnect(`${this.#name} has resumed the session`);
   }
 
   written(request: Record<string, unknown>, reply: Reply): void {
@@ -175,7 +184,13 @@ export class BoundClient implements SessionStandIn {
     if (this.#beatOf !== this.#terms?.id)
       console.warn(`${block}, and the session is lost: ${this.#whyLost(ms)}`);
     else if (this.#read(cells.provedAt) > this.#beatAt)
-      console.warn(`${block}; bindToProcess has kept the session alive`);
+      console.warn(
+        `${block}; ${this.isBound ? "bindToProcess" : this.#name} has kept the session alive`,
+      );
+  }
+
+  get #name(): string {
+    return this.isBound ? "the thread of bindToProcess" : "the client's thread";
   }
 
   #whyLost(blockMs: number): string {
@@ -183,7 +198,8 @@ export class BoundClient implements SessionStandIn {
     if (blockMs > this.blockedMsMax) return limit;
     if (this.#release !== null && steadyMs() - this.#release.at > this.blockedMsMax)
       return `${limit}, and a release has waited longer for a connection`;
-    return "the process was paused, or the hub was unreachable or refused it";
+    const why = "the process was paused, or the hub was unreachable or refused it";
+    return this.isBound ? why : `${why}. bindToProcess checks that its thread can reach the hub`;
   }
 
   #read(cell: number): number {

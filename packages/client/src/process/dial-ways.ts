@@ -8,15 +8,21 @@
 /** The second argument of `new WebSocket`. Node also accepts options there. */
 export type DialWay = string;
 
-export function dialWays(host: typeof globalThis): readonly DialWay[] {
+/** Node loads its WebSocket at the first use, which costs most of a thread's time and memory. */
+export function dialWays(host: typeof globalThis): () => readonly DialWay[] {
   const protocols = "copse.v1";
-  if (!host.WebSocket) return [protocols];
-  // Node doesn't export its dispatchers. It shares the global one under a symbol with a version.
-  const proxied = Object.getOwnPropertySymbols(host)
-    .filter((symbol) => String(symbol).includes("undici.globalDispatcher"))
-    .map((symbol) => Object(Reflect.get(host, symbol)).constructor)
-    .find((kind) => kind.name === "EnvHttpProxyAgent");
-  if (proxied === undefined) return [protocols];
-  const direct: unknown = { protocols, dispatcher: new proxied({ noProxy: "*" }) };
-  return [protocols, direct as DialWay];
+  const ways: DialWay[] = [];
+  return () => {
+    if (ways.length > 0 || !host.WebSocket) return ways;
+    ways.push(protocols);
+    // Node doesn't export its dispatchers. It shares the global one under a symbol with a version.
+    const proxied = Object.getOwnPropertySymbols(host)
+      .filter((symbol) => String(symbol).includes("undici.globalDispatcher"))
+      .map((symbol) => Object(Reflect.get(host, symbol)).constructor)
+      .find((kind) => kind.name === "EnvHttpProxyAgent");
+    if (proxied === undefined) return ways;
+    const direct: unknown = { protocols, dispatcher: new proxied({ noProxy: "*" }) };
+    ways.push(direct as DialWay);
+    return ways;
+  };
 }

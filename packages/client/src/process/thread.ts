@@ -83,12 +83,11 @@ interface ThreadReply {
 
 export function runThread(
   host: typeof globalThis,
-  ways: readonly DialWay[],
+  ways: () => readonly DialWay[],
   cell: typeof cells,
   share: number,
 ): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
-  const Socket = host.WebSocket;
   const sessions = new Map<string, KeptSession>();
   const tickMsMax = 250;
   const connectTurnMsMax = 250;
@@ -157,6 +156,8 @@ export function runThread(
     },
 
     dial(kept: KeptSession): void {
+      // The first call loads the WebSocket, which must not use up the time of the dial.
+      ways();
       kept.dueAt = steps.now() + kept.terms.timeoutMs * share;
       if (kept.failures === 0) kept.firstDialAt = steps.now();
       if (steps.now() >= kept.closesAt) kept.way = "resuming";
@@ -165,7 +166,9 @@ export function runThread(
 
     open(kept: KeptSession): WebSocket {
       const { urls, timeoutMs } = kept.terms;
-      const sockets = ways.map((way) => new Socket(urls[kept.member % urls.length]!, way));
+      const sockets = ways().map(
+        (way) => new host.WebSocket(urls[kept.member % urls.length]!, way),
+      );
       const alive = new Set(sockets);
       for (const socket of sockets) steps.listen(kept, socket, alive);
       kept.redialAt = steps.now() + (timeoutMs * share) / openingMax;
@@ -303,6 +306,6 @@ export function runThread(
     }
     steps.tick(kept);
   });
-  if (typeof Socket !== "function") throw new Error("this runtime's threads have no WebSocket");
+  if (!("WebSocket" in host)) throw new Error("this runtime's threads have no WebSocket");
   port.postMessage("ready");
 }

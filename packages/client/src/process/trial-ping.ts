@@ -66,7 +66,7 @@ export class TrialPing {
   }
 }
 
-export function runTrials(host: typeof globalThis, ways: readonly DialWay[]): void {
+export function runTrials(host: typeof globalThis, ways: () => readonly DialWay[]): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   const tickMs = 250;
   /** A URL may lead to a random member, and one member may have failed. */
@@ -83,7 +83,7 @@ export function runTrials(host: typeof globalThis, ways: readonly DialWay[]): vo
     const steps = {
       tick(): void {
         const url = terms.urls[ticks % terms.urls.length]!;
-        if (ticks < dials) for (const way of ways) steps.dial(url, way);
+        if (ticks < dials) for (const way of ways()) steps.dial(url, way);
         else if (waiting.size === 0 || ticks >= ticksMax) steps.end(-1);
         ticks++;
       },

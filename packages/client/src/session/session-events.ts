@@ -46,7 +46,7 @@ export interface SessionEvents {
   refused(error: CopseError): void;
 }
 
-/** Keeps a session alive from another thread while the event loop is blocked (`process.ts`). */
+/** Keeps a session alive from another thread while the event loop is blocked (`ping-thread.ts`). */
 export interface SessionStandIn {
   /** True if it has ever resumed the present session, which closes the client's connection. */
   readonly hasResumed: boolean;
@@ -55,7 +55,7 @@ export interface SessionStandIn {
   /** Once the client is closed: resolves when its child processes have exited. */
   readonly ended: Promise<unknown> | undefined;
   /** The session, its state or its URLs have changed. */
-  update(isConnected: boolean): void;
+  update(isConnected: boolean, isClosed?: boolean): void;
   /** Tells the session what has happened since the last look. */
   look(): void;
   /** The hub has answered a write. */

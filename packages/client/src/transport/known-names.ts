@@ -6,7 +6,7 @@
  * - A prompt answer always wins, so a name can move. If a late answer differs, the dials to the
  *   old addresses are told, and it serves their next dial.
  * - Each name has at most one look-up under way, however many dials wait for it.
- * - `knownNames` also runs in the thread of `bindToProcess` as text, with the restrictions that
+ * - `knownNames` also runs in the pinging thread as text, with the restrictions that
  *   `process/thread.ts` lists.
  */
 import type { LookupAddress, LookupOptions } from "node:dns";

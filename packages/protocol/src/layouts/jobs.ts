@@ -38,6 +38,8 @@ export interface JobNote {
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;
+  /** Those of the returns whose attempt never began. */
+  readonly unstarted?: number | undefined;
   /** A retried job is taken as if it had this number. */
   readonly place?: number | undefined;
 }

@@ -80,6 +80,8 @@ export interface Results extends WriteResults {
     } | null;
     readonly resumed: boolean;
     readonly lastId: number;
+    /** The connect has asked, and the member knows the op `recall`. */
+    readonly recalls?: true;
     readonly cluster: string;
     readonly member: string;
     readonly role: string;
@@ -191,6 +193,8 @@ export interface Results extends WriteResults {
   restoreWatches: Nothing;
   unsubscribe: Nothing;
   ping: Nothing;
+  /** Its reply is that of the write with the same id. */
+  recall: Nothing;
   close: Nothing;
 }
 

@@ -47,7 +47,7 @@ interface FieldsByOp {
   takeJob: AtPath<AclBody & FlagFields<"wait"> & NumberFields<"interruptionsMax" | "trialAt">>;
   startJob: JobBody;
   retryJob: JobBody;
-  returnJob: JobBody & Omissible<FlagFields<"crashed">>;
+  returnJob: JobBody & Omissible<FlagFields<"crashed" | "unstarted">>;
   failJob: JobBody & TextFields<"error">;
   delayJob: JobBody & TextFields<"error"> & NumberFields<"delayMs">;
   revoke: TextFields<"identity"> & Omissible<NumberFields<"before"> & TextFields<"sessions">>;

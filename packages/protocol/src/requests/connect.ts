@@ -25,6 +25,10 @@ export interface Connect {
   readonly hearsRevocations?: boolean;
   /** Its data watch on the configuration fires only if the members' URLs change. */
   readonly watchesUrlsOnly?: boolean;
+  /** The session's former client has gone, with the handles of its locks. */
+  readonly isReloaded?: boolean;
+  /** Asks whether the op `recall` is known. */
+  readonly asksForRecalls?: boolean;
   /** Asks for the event `alive`. */
   readonly wantsAlive?: boolean;
   /** True if it answers the event `report`; false if it is no subscriber; null if it can't. */
@@ -89,7 +93,8 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
   const wantsAlive = reader.flag("alive");
   const watchesUrlsOnly = reader.flag("urlsOnly");
   const flags = { isReadOnly, takesDeltas, hearsRevocations, watchesUrlsOnly, wantsAlive, reports };
-  return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, name };
+  const resume = { isReloaded: reader.flag("reloaded"), asksForRecalls: reader.flag("recalls") };
+  return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, ...resume, name };
 }
 
 export function decodeCredential(message: Record<string, unknown>): Credential | null {

@@ -47,7 +47,7 @@ interface LoggedFields {
   failJob: JobField | "error";
   delayJob: JobField | "error" | "delayMs";
   retryJob: JobField;
-  returnJob: JobField | "isCrash";
+  returnJob: JobField | "isCrash" | "isUnstarted";
   startJob: JobField;
 }
 

@@ -3,7 +3,16 @@
 import type { Op } from "../replies/result.ts";
 import { type WriteResults, writeCodecs } from "./write.ts";
 
-export type OpKind = "connect" | "write" | "auth" | "read" | "follow" | "ping" | "close" | "part";
+export type OpKind =
+  | "connect"
+  | "write"
+  | "auth"
+  | "read"
+  | "follow"
+  | "ping"
+  | "recall"
+  | "close"
+  | "part";
 
 interface OpFacts {
   readonly kind: OpKind;
@@ -24,6 +33,7 @@ export const ops: Readonly<Record<Op, OpFacts>> = {
   connect: { kind: "connect", isQuick: true },
   auth: { kind: "auth" },
   ping: { kind: "ping", isQuick: true },
+  recall: { kind: "recall" },
   close: { kind: "close" },
 
   ...writes,

@@ -40,7 +40,7 @@ export type Request = RequestNumber &
         readonly isLinearizable: boolean;
       }
     | { readonly kind: "follow"; readonly follow: Follow; readonly atLeast: number }
-    | { readonly kind: "ping" }
+    | { readonly kind: "ping" | "recall" }
     | { readonly kind: "close"; readonly isOrderly: boolean }
     | { readonly kind: "refused"; readonly refusal: Refusal }
   );
@@ -56,6 +56,7 @@ const decoders: Readonly<Record<OpKind, OpDecoder | null>> = {
   read: readRequest,
   follow: followRequest,
   ping: (_reader, id, ack) => ({ kind: "ping", id, ack }),
+  recall: (_reader, id, ack) => ({ kind: "recall", id, ack }),
   close: (reader, id, ack) => ({
     kind: "close",
     id,

@@ -26,6 +26,7 @@ export interface PeersState {
   readonly pressures: Set<Pressure>;
   /** Sessions that this member served last, without a connection now. */
   readonly lost: ReadonlySet<string>;
+  readonly restored?: { readonly isRepeating: boolean } | undefined;
 }
 
 const lostMax = 500;
@@ -111,6 +112,7 @@ export class Peers {
     const lostSessions = lost === undefined ? none : new Set(lost);
     Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions, pace });
     peer.absences = status.absences;
+    peer.repeatedAt = status.isRepeating ? undefined : (peer.repeatedAt ?? zxid);
     if (echo > 0 && echo <= now - heldUs) peer.recentRttsUs.push(now - echo - heldUs);
     if (peer.recentRttsUs.length > samplesKept) peer.recentRttsUs.shift();
   }
@@ -133,11 +135,18 @@ export class Peers {
       ...echo,
       isPressed,
       ...(this.isStopping ? { isStopping: true } : {}),
+      ...(this.#state.restored?.isRepeating ? { isRepeating: true } : {}),
       refusals: this.#state.consensus.refusals,
       ...(this.ownPace === null ? {} : { pace: this.ownPace, handedOverAt: this.handedOverAt }),
       ...(lost.size === 0 ? {} : { lost: [...lost].slice(0, lostMax) }),
       ...(Object.keys(absences).length === 0 ? {} : { absences }),
     };
+  }
+
+  /** True if this tree has all revocations that the linked members have repeated after a restore. */
+  get haveRepeated(): boolean {
+    const { zxid } = this.#state.tree;
+    return [...this.#linked.values()].every(({ repeatedAt = Infinity }) => repeatedAt <= zxid);
   }
 
   /** Milliseconds by member. */

@@ -53,16 +53,11 @@ export class QueueNotices {
   }
 
   /** Returns the place that a client's write has just created, and lists it if it has to wait. */
-  joined(
-    connection: Connection,
-    { changes }: TxnResult,
-    terms: WaitTerms,
-  ): QueuedZnode | undefined {
+  joined(connection: Connection, { changes }: TxnResult, terms: WaitTerms): void {
     const created = changes.findLast(({ kind }) => kind === "created");
     const place = created && this.#placeAt(created.path);
     if (place !== undefined && this.#isWaiting(place, terms))
       this.#waiters.add(connection, place, terms);
-    return place;
   }
 
   awaitTurn(connection: Connection, request: AwaitTurn): Results["awaitTurn"]["state"] {

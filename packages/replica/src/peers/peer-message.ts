@@ -92,6 +92,8 @@ export type PeerMessage =
       readonly refusals?: number | undefined;
       /** The sender takes no more clients. */
       readonly isStopping?: boolean;
+      /** The sender has revocations that its restored hub may lack. */
+      readonly isRepeating?: boolean;
       /** By id: for how many milliseconds the sender has had no link with a member. */
       readonly absences?: Readonly<Record<string, number>>;
     };
@@ -209,6 +211,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
           ? {}
           : { handedOverAt: count(head["handedOverAt"]) }),
         ...(head["isStopping"] === true ? { isStopping: true } : {}),
+        ...(head["isRepeating"] === true ? { isRepeating: true } : {}),
         ...(head["refusals"] === undefined ? {} : { refusals: count(head["refusals"]) }),
         ...(head["lost"] === undefined ? {} : { lost: list(head["lost"]).map(text) }),
         ...(head["absences"] === undefined ? {} : { absences: decodeCounts(head["absences"]) }),

@@ -87,11 +87,9 @@ export class ClientWrite implements PendingTxn {
     this.#connection.answer(this.#slot, close === undefined ? { body } : { body, close });
   }
 
-  /** Adds `mixed` here, because members of all builds must keep the same reply. */
   #acquired({ permits }: Acquire, applied: TxnResult): Body {
     const terms = { permits, requeues: this.#requeues };
-    const place = this.#host.notices.joined(this.#connection, applied, terms);
-    if (place?.queue.isMixed) return `${applied.reply!.text},"mixed":true`;
+    this.#host.notices.joined(this.#connection, applied, terms);
     return this.#connection.replies.written(applied.reply!);
   }
 

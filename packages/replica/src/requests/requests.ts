@@ -110,6 +110,8 @@ export class Requests {
         return reads.answer(connection, request);
       case "ping":
         return sessions.ping(connection, request.id);
+      case "recall":
+        return sessions.recall(connection, request.id);
       case "follow":
         return follows.answer(connection, request);
       case "auth":

@@ -1,5 +1,5 @@
 /**
- * The requests that keep a session alive or end it.
+ * The requests that keep a session alive, recall its replies, or end it.
  *
  * Invariant: a ping is answered only after the coordinator has marked the session as active. A
  * client counts its session's life from that answer.
@@ -54,6 +54,14 @@ export class SessionRequests {
     );
   }
 
+  /** This member has applied the session's resume, and so all writes of its earlier connections. */
+  recall(connection: Connection, id: number): void {
+    const { tree, answers } = this.#state;
+    const kept = connection.session && tree.sessions.get(connection.session.id)?.reply(id);
+    if (!kept) return answers.refuse(connection, id, notKept);
+    connection.enqueue(id, () => ({ body: connection.replies.written(kept.reply) }));
+  }
+
   close(connection: Connection, id: number, isOrderly: boolean): void {
     const { sessions, answers } = this.#state;
     connection.finish();
@@ -95,4 +103,5 @@ export class SessionRequests {
 
 const notAdmin = refuse("NO_AUTH", "needs the permission to administer the root", "/");
 const noReader = refuse("BAD_ARGUMENTS", "no member or edge has such a connection");
+const notKept = refuse("OUTCOME_UNKNOWN", "no reply to this id is kept");
 const uncounted = refuse("UNAVAILABLE", "no coordinator has confirmed the ping");

@@ -218,9 +218,16 @@ export class Admission {
         : {};
     const proved = all.length === 0 ? {} : { identities: all, ...ends };
     const { replies } = connection;
-    const welcome = replies.result("connect", { ...rest, ...readOnly, ...stale, ...proved });
+    const { wantsAlive, asksForRecalls } = this.#connecting.get(connection)?.connect ?? {};
+    const recalls = asksForRecalls ? ({ recalls: true } as const) : {};
+    const welcome = replies.result("connect", {
+      ...rest,
+      ...recalls,
+      ...readOnly,
+      ...stale,
+      ...proved,
+    });
     connection.reply(id, replies.body(tree.zxid, welcome));
-    const wantsAlive = this.#connecting.get(connection)?.connect.wantsAlive === true;
     if (wantsAlive && session === null) this.#state.aliveEvents.add(connection);
     this.#connecting.delete(connection);
     answers.answered("connect", connection);

@@ -19,6 +19,8 @@ export interface PolicySettings {
   readonly isTrusting: boolean;
   /** The trust is only for clients on this machine. Forwarded clients have no address. */
   readonly trustsLoopback?: boolean;
+  /** The hub was set up with rules, as by `copse init`, so its ACLs protect nothing. */
+  readonly hasFirstRules?: boolean;
   /**
    * Milliseconds for which revocations are kept, by the issuer's name; "" for identities without
    * one.
@@ -68,6 +70,11 @@ export class AccessPolicy {
   /** True if strangers can reach this member. */
   get isExposed(): boolean {
     return !this.#settings.isTrusting;
+  }
+
+  /** True if only admins are served without rules. */
+  get needsRules(): boolean {
+    return this.isExposed || (this.#settings.hasFirstRules === true && !this.isWorldAdmin);
   }
 
   /** True for a client of another machine that would get the trust that is meant for loopback. */

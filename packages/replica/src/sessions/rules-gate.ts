@@ -1,6 +1,7 @@
 /**
- * Without rules, a znode that was created without an ACL is open to every client. So an exposed
- * hub without rules serves only admins, and the ZooKeeper clients that its settings name.
+ * Without rules, a znode that was created without an ACL is open to every client. So a hub that is
+ * exposed, or was set up with rules, then serves only admins and the ZooKeeper clients that its
+ * settings name.
  *
  * The refusal is UNAVAILABLE, because clients then try the other members, and come back by
  * themselves once an admin has set the rules.
@@ -21,7 +22,7 @@ export const noRules: Refusal = refuse(
 );
 
 export function lacksRules({ tree, policy }: RulesGateState): boolean {
-  return tree.rules === null && policy.isExposed;
+  return tree.rules === null && policy.needsRules;
 }
 
 /** For a client that is not from a trusted network. */

@@ -1,5 +1,5 @@
 /**
- * An exposed member without rules refuses all clients but admins. If its settings would admit other
+ * A member that needs rules refuses all clients but admins without them. If its settings would admit other
  * clients, it is not ready, so that a rolling upgrade stops at its first member.
  */
 import type { Member } from "@copse/replica";

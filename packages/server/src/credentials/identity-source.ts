@@ -18,6 +18,7 @@ export class IdentitySource {
   readonly #default: Anonymous;
   readonly #isTrusting: boolean;
   readonly #trustsLoopback: boolean;
+  readonly #hasFirstRules: boolean;
   readonly #prover: CredentialProver;
   readonly #files: ReloadedFiles;
   readonly #changed: (settings: PolicySettings) => void;
@@ -36,6 +37,7 @@ export class IdentitySource {
       readonly anonymous: Anonymous;
       readonly isTrusting: boolean;
       readonly trustsLoopback?: boolean;
+      readonly hasFirstRules?: boolean;
       readonly mayFollow?: () => boolean;
       readonly prover: CredentialProver;
       readonly logger: Logger;
@@ -48,6 +50,7 @@ export class IdentitySource {
     this.#default = options.anonymous;
     this.#isTrusting = options.isTrusting;
     this.#trustsLoopback = options.trustsLoopback === true;
+    this.#hasFirstRules = options.hasFirstRules === true;
     this.#prover = options.prover;
     this.#changed = options.changed;
     const again = (): void => {
@@ -96,6 +99,7 @@ export class IdentitySource {
       },
       isTrusting: this.#isTrusting,
       trustsLoopback: this.#trustsLoopback,
+      hasFirstRules: this.#hasFirstRules,
       // A revocation also refuses tokens that claim to be issued up to `leewayMs` after it.
       retentionMs: new Map(issuers.map((one) => [one.name, one.lifetimeMsMax + leewayMs])),
       keys: this.#prover.fingerprints,

@@ -4,6 +4,7 @@
  *
  * Invariants:
  * - Until they are repeated, this member refuses their tokens itself, and leaves the file alone.
+ * - Meanwhile a restored member without that file admits no token, and no member feeds an edge.
  * - The file is written only from a current tree, so a replay or a lag loses no revocation.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -46,12 +47,14 @@ export class KeptRevocations implements FaultSource {
   #saved: Revocations | null = null;
   #hasFile: boolean;
   #isStopped = false;
+  #awaitsPeers: boolean;
   faults: readonly MemberFault[] = [];
 
   /** @throws ConfigError if the file can't be read */
   constructor(config: ServerConfig, isRestored: boolean) {
     this.#config = config;
     this.#isRestored = isRestored;
+    this.#awaitsPeers = isRestored;
     const files = hadDataFilesOf(config).map((file) => `${file}.revocations`);
     [this.#file] = files;
     this.#found = files.map(readRevocations).find((found) => found !== null) ?? null;
@@ -67,11 +70,30 @@ export class KeptRevocations implements FaultSource {
     return this.#isRestored || this.#member?.cluster !== this.#found!.cluster;
   }
 
+  /** A read-only member can only refuse. */
+  get isRepeating(): boolean {
+    return this.isPending && !this.#config.isReadOnly;
+  }
+
+  /** True while this member or a peer has revocations to repeat. */
+  get isUnsure(): boolean {
+    if (this.isRepeating) return true;
+    if (!this.#awaitsPeers) return false;
+    if (this.#member?.hasRevocationsOfPeers !== true) return true;
+    this.#awaitsPeers = !this.#member.isCurrent;
+    return false;
+  }
+
+  /** True if it can't tell which tokens are revoked. */
+  get isBlind(): boolean {
+    return this.#found === null && this.isUnsure;
+  }
+
   refuses(proof: Proof): boolean {
     return this.isPending && this.#unconfirmed!.refuses(proof);
   }
 
-  /** Resolves when the hub has them all, or after `stop`. A read-only member can only refuse. */
+  /** Resolves when the hub has them all, or after `stop`. */
   async repeat(member: Member, sockets: Pick<ClientSockets, "add">): Promise<void> {
     this.#member = member;
     if (this.#config.isReadOnly && this.isPending) return;
@@ -112,7 +134,8 @@ export class KeptRevocations implements FaultSource {
 
   look(): void {
     const [member, file] = [this.#member, this.#file];
-    if (member === null || file === undefined || this.#unconfirmed !== null) return;
+    if (this.isUnsure || member === null || file === undefined || this.#unconfirmed !== null)
+      return;
     const { revocations } = member.tree;
     if (revocations === this.#saved || !member.isCurrent) return;
     this.#hasFile ||= revocations.size > 0;

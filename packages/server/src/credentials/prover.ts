@@ -9,6 +9,7 @@ import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";
 import { type IdentitySettings, noIdentitySettings } from "./identity-file.ts";
 import type { LoginOutcome } from "./invitations.ts";
+import type { KeptRevocations } from "./kept-revocations.ts";
 import { PasswordProver, type ProverLimits } from "./passwords.ts";
 import { TokenProver } from "./tokens.ts";
 
@@ -39,7 +40,7 @@ export class CredentialProver {
   /** Runs a check at once, or when a new hub has its first rules. */
   schedule: (check: () => void) => void = (check) => check();
   /** For the revocations that a restored hub has not repeated yet. */
-  isRevoked: (proof: Proof) => boolean = () => false;
+  kept: Pick<KeptRevocations, "refuses" | "isBlind"> | undefined;
 
   constructor(
     superHash: string | null,
@@ -129,10 +130,11 @@ export class CredentialProver {
     // others. Unlike a password, a signature can't be guessed.
     if (isOver && address !== "") return throttle();
     void this.#tokens.prove(credential, Date.now()).then((outcome) => {
-      if ("proof" in outcome)
-        return done(
-          this.isRevoked(outcome.proof) ? { wrong: "refused" } : { proofs: [outcome.proof] },
-        );
+      if ("proof" in outcome) {
+        if (this.kept?.isBlind) return done("busy");
+        const { proof } = outcome;
+        return done(this.kept?.refuses(proof) ? { wrong: "refused" } : { proofs: [proof] });
+      }
       if (isOver && "wrong" in outcome && outcome.wrong === "refused") return throttle();
       const why = "why" in outcome ? outcome.why : outcome.unavailable;
       this.logRefusal("a token was refused", address, why);

@@ -75,11 +75,15 @@ export function returnJob(
   return allOrNothing(work, () => {
     const job = ownJob(work, write, deleteOf, caller, session);
     if (isRefusal(job)) return job;
-    const { returns = 0, crashes = 0 } = noteOf(job);
+    const { returns = 0, crashes = 0, unstarted = 0 } = noteOf(job);
+    if (write.isUnstarted && work.format >= txnFormat.unstartedReturns) {
+      if (hasBegun) amendNote(work, job, { returns: returns + 1, unstarted: unstarted + 1 });
+      return {};
+    }
     // As crashes, the stops also separate the job that causes them from the jobs beside it.
     const isCrash =
       work.format >= txnFormat.crashedReturns
-        ? write.isCrash === true || returns >= forgivenStopsMax
+        ? write.isCrash === true || returns - unstarted >= forgivenStopsMax
         : work.format >= txnFormat.limitedReturns && returns >= limitedReturnsMax;
     if (hasBegun)
       amendNote(work, job, isCrash ? { crashes: crashes + 1 } : { returns: returns + 1 });
@@ -294,7 +298,8 @@ function errorValueOf(work: Work, job: Znode, error: string): Value {
   return fits ? whole : failureValueOf(job, error.slice(0, shortErrorLength));
 }
 
-function failureValueOf({ version: attempts }: Znode, error: string): Value {
+function failureValueOf(job: Znode, error: string): Value {
+  const attempts = job.version - (noteOf(job).unstarted ?? 0);
   return textValue(JSON.stringify({ error, attempts }), Number.POSITIVE_INFINITY) as Value;
 }
 

@@ -12,6 +12,7 @@ import {
   type Create,
   type Guard,
   isRefusal,
+  isSameValue,
   joinPath,
   nameOf,
   parentOf,
@@ -69,10 +70,17 @@ export function putJob(
   const create = jobCreateOf(write);
   const suffix = write.op === "putUniqueJob" ? keySuffix(write.key) : "";
   const twin = suffix === "" ? undefined : work.tree.jobs.of(work.tree.find(path))?.withKey(suffix);
-  if (twin !== undefined)
-    return mayWrite(work.tree, create, caller)
-      ? { path: `${path}/${jobs}/${twin.name}` }
-      : noAuth("create", create.path);
+  if (twin !== undefined) {
+    if (!mayWrite(work.tree, create, caller)) return noAuth("create", create.path);
+    const at = `${path}/${jobs}/${twin.name}`;
+    return work.format < txnFormat.keyedData || isSameValue(twin.value, write.value)
+      ? { path: at }
+      : refuse(
+          "NODE_EXISTS",
+          "a job with this key has other data: cancel it, or use another key",
+          at,
+        );
+  }
   const size = work.tree.find(parentOf(create.path))?.numChildren ?? 0;
   if (jobsMax !== null && size >= jobsMax && mayWrite(work.tree, create, caller))
     return refuse(
@@ -134,6 +142,8 @@ export function takeJob(
   if (isRefusal(taken) || interruptionsMax === null) return taken;
   if (interruptions > 0) taken.interruptions = interruptions;
   if (returns > 0) taken.returns = returns;
+  const unstarted = returns > 0 ? noteOf(job!).unstarted : undefined;
+  if (unstarted !== undefined) taken.unstarted = unstarted;
   if (queue.hasInterrupted(tree.time, interruptionsMax)) taken.skipped = true;
   const dueAt = job === undefined ? queue.nextDueAt(tree.time) : undefined;
   if (dueAt !== undefined) taken.dueInMs = dueAt - tree.time;

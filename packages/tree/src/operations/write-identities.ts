@@ -20,7 +20,7 @@ import {
 import type { Caller } from "../access/acl.ts";
 import { noIdentities, type Proof } from "../access/identities.ts";
 import { isAdmin } from "../access/permission.ts";
-import { revocationsMax } from "../access/revocations.ts";
+import { type KeptRevocation, revocationsMax } from "../access/revocations.ts";
 import { txnFormat } from "../formats.ts";
 import type { Session } from "../session-table.ts";
 import type { Tree } from "../tree.ts";
@@ -30,7 +30,7 @@ import { removeEphemerals } from "./operation.ts";
 import type { Work } from "./work.ts";
 
 /** Clocks differ, so a token may be issued slightly after the txn's time. */
-export const issuedAheadMsMax = 60_000;
+const issuedAheadMsMax = 60_000;
 
 const identitiesMaxDefault = 64;
 
@@ -127,7 +127,10 @@ export function revoke(
     return {};
   }
   const before = write.before ?? at + issuedAheadMsMax;
-  if (!tree.revocations.add({ identity, before, at, until: at + (txn.retentionMs ?? 0) }))
+  const former = tree.revocations.of(identity);
+  const staysLater = work.format >= txnFormat.laterRevocations && isLater(former, before, at);
+  const added = { identity, before, at, until: at + (txn.retentionMs ?? 0) };
+  if (!staysLater && !tree.revocations.add(added))
     return refuse("QUOTA_EXCEEDED", `there are at most ${revocationsMax} revocations`);
   for (const session of tree.sessions.values()) {
     const held = session.held.without(identity, write.before ?? Number.POSITIVE_INFINITY);
@@ -137,6 +140,14 @@ export function revoke(
     if (!keepsSessions) session.isRevoked = true;
   }
   return {};
+}
+
+/** True if an earlier time would make tokens valid again that `former` refuses. */
+function isLater(former: KeptRevocation | undefined, before: number, at: number): boolean {
+  if (former === undefined || former.until <= at) return false;
+  // A time after a revocation without a time only shortens its margin for clocks.
+  const hasMargin = former.before === former.at + issuedAheadMsMax;
+  return before < (hasMargin ? former.at : former.before);
 }
 
 export function endAnySession(

@@ -1,0 +1,63 @@
+/**
+ * Keeps two kinds of lock off one path, because each kind would have its own holder (SPEC.md, L24).
+ *
+ * Invariant: ZooKeeper's clients never refuse each other here. Some of them share a queue under
+ * different names, which only they know.
+ */
+import { nameOf, parentOf, type Refusal, refuse } from "@copse/protocol";
+import { folderName } from "@copse/protocol/internal";
+import { type ListedLane, laneOfPlace, type Queue } from "../queues.ts";
+import type { Tree } from "../tree.ts";
+
+const kinds: ReadonlyMap<ListedLane, string> = new Map([
+  ["lock", "a lock"],
+  ["read", "a read-write lock"],
+  ["write", "a read-write lock"],
+  ["lease", "a semaphore"],
+  ["foreign", "a lock of a ZooKeeper client with other names"],
+]);
+
+/** Z1 of ZooKeeper's SPEC.md. The ids of other sessions are longer. */
+const zookeeperSession = /^0x[\da-f]{1,16}$/;
+
+/** @param path of a new ephemeral, with its number */
+export function otherKindRefusal(tree: Tree, path: string, session: string): Refusal | null {
+  const folder = parentOf(path);
+  const lane = laneOfPlace(nameOf(path), nameOf(folder));
+  const own = lane === null ? undefined : kinds.get(lane);
+  if (own === undefined) return null;
+  const isLease = lane !== "lock" && nameOf(folder) === folderName.leases;
+  const top = isLease ? parentOf(folder) : folder;
+  const isOfZookeeper = zookeeperSession.test(session);
+  const leases = tree.queues.at(`${top}/${folderName.leases}`);
+  const other =
+    otherKindIn(tree.queues.at(top), isLease ? null : own, isOfZookeeper) ??
+    (leases?.count("lease") || leases?.count("foreign")
+      ? otherKindIn(leases, isLease ? own : null, isOfZookeeper)
+      : null) ??
+    (!isOfZookeeper && isReservation(tree, top) ? "a reservation" : null);
+  if (other === null) return null;
+  const why = `the path is in use by ${other}, which doesn't exclude ${own}: use one kind for a path`;
+  return refuse("BAD_ARGUMENTS", why, top);
+}
+
+function otherKindIn(
+  queue: Queue | undefined,
+  own: string | null,
+  isOfZookeeper: boolean,
+): string | null {
+  if (queue === undefined) return null;
+  for (const [lane, kind] of kinds) {
+    if (kind === own || queue.count(lane) === 0) continue;
+    if (!isOfZookeeper) return kind;
+    for (const { znode } of queue.from(queue.first(lane)!))
+      if (!zookeeperSession.test(znode.kind.owner!)) return kind;
+  }
+  return null;
+}
+
+/** A folder with a TTL has no data. */
+function isReservation(tree: Tree, path: string): boolean {
+  const znode = tree.find(path);
+  return znode !== undefined && znode.kind.ttl > 0 && znode.dataLength > 0;
+}
