@@ -121,8 +121,16 @@ it("[A22] an edge and a member without the file admit no revoked token either", 
   for (const [at, folder] of folders.entries()) {
     remove(join(folder, "data"));
     if (at > 0) fs.rmSync(join(folder, "had-data.revocations"), { force: true });
-    const { id, peers } = JSON.parse(fs.readFileSync(configs[at]!, "utf8"));
-    const place = ["--data", join(folder, "data"), "--id", id, "--peers", peers, ...cluster];
+    const { peers } = JSON.parse(fs.readFileSync(configs[at]!, "utf8"));
+    const place = [
+      "--data",
+      join(folder, "data"),
+      "--id",
+      `${at + 1}`,
+      "--peers",
+      peers,
+      ...cluster,
+    ];
     const restored = await copseOffline("snapshot", "restore", backup, ...place);
     cluster = ["--cluster-id", /--cluster-id (\S+)/.exec(restored.out)?.[1] ?? cluster[1]!];
     expect(restored.code, restored.err).toBe(0);
