@@ -105,16 +105,74 @@ const kinds = {
       (run, concurrency) => jobs.work(run, { concurrency }),
     );
   },
-  async BullMQ() {
-    const { Queue, Worker } = peerLibraries()("bullmq");
-    const connection = { host: "127.0.0.1", port: ports[0] };
-    const jobs = new Queue("bench", { connection, defaultJobOptions: { removeOnComplete: true } });
-    return flowing(
-      () => jobs.add("job", data()),
-      (run, concurrency) => new Worker("bench", run, { connection, concurrency }),
-    );
+  BullMQ() {
+    const { put, work } = bullQueue();
+    return flowing(put, work);
   },
+  "workQueue, backlog": async () => draining(await ownQueue()),
+  "BullMQ, backlog": () => draining(bullQueue()),
+  "workQueue, bulk": async () => putting(await ownQueue()),
+  "BullMQ, bulk": () => putting(bullQueue()),
 };
+
+const bulkSize = 1_000;
+const backlogSize = 10_000;
+
+async function ownQueue() {
+  const path = `/jobs/bench-${process.pid}`;
+  const jobs = workQueue(await hub(), path, { jobsMax: Number.POSITIVE_INFINITY });
+  return {
+    putAll: () => Promise.all(Array.from({ length: bulkSize }, () => jobs.put(data()))),
+    work: (run, concurrency) => jobs.work(run, { concurrency }),
+  };
+}
+
+function bullQueue() {
+  const { Queue, Worker } = peerLibraries()("bullmq");
+  const [name, connection] = [`bench-${process.pid}`, { host: "127.0.0.1", port: ports[0] }];
+  const jobs = new Queue(name, { connection, defaultJobOptions: { removeOnComplete: true } });
+  return {
+    put: () => jobs.add("job", data()),
+    putAll: () =>
+      jobs.addBulk(Array.from({ length: bulkSize }, () => ({ name: "job", data: data() }))),
+    work: (run, concurrency) => new Worker(name, run, { connection, concurrency }),
+  };
+}
+
+/** Returns the time until that many jobs are done. */
+async function workOff({ work }, count, concurrency) {
+  const from = performance.now();
+  let worker;
+  await new Promise((resolve) => {
+    let done = 0;
+    worker = work(async () => void (++done === count && resolve()), concurrency);
+  });
+  await worker.close();
+  return performance.now() - from;
+}
+
+async function fill({ putAll }) {
+  const from = performance.now();
+  for (let put = 0; put < backlogSize; put += bulkSize) await putAll();
+  return performance.now() - from;
+}
+
+/** Only the worker is timed. */
+function draining(queue) {
+  return async (loops) => {
+    await fill(queue);
+    return { count: backlogSize, ms: await workOff(queue, backlogSize, loops) };
+  };
+}
+
+/** Only the puts are timed. */
+function putting(queue) {
+  return async () => {
+    const ms = await fill(queue);
+    await workOff(queue, backlogSize, 64);
+    return { count: backlogSize, ms };
+  };
+}
 
 function repeated(work) {
   return async (loops, seconds) => {

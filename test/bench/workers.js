@@ -7,6 +7,9 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { peerLibraries } from "../support/peer-libraries.js";
+import { leads } from "./lone.js";
 import { cpuUs, startRedis } from "./systems.js";
 
 async function startLoad(kind, { ports, pids, command }) {
@@ -27,8 +30,10 @@ async function startLoad(kind, { ports, pids, command }) {
     async run(loops, seconds) {
       const from = look();
       child.send({ loops, seconds });
-      const count = await answer();
-      const [ms, servers, client] = look().map((figure, at) => (figure - from[at]) / count);
+      const answered = await answer();
+      // A load that times only a part of its round has no figures of CPU.
+      if (answered.count) return { ms: answered.ms / answered.count, servers: NaN, client: NaN };
+      const [ms, servers, client] = look().map((figure, at) => (figure - from[at]) / answered);
       return { ms, servers, client };
     },
     end: () => child.kill("SIGKILL"),
@@ -100,22 +105,49 @@ export async function measureLocks(options) {
   return lines;
 }
 
-export function measureJobs(options) {
-  return withServers(options, 3, 1, async (hub, redis, earlier) => {
-    const loads = [
-      ["workQueue", hub],
-      ["workQueue behind 10 000 retries", hub],
-      ["workQueue", earlier, "earlier"],
-      ["BullMQ", redis],
-    ].filter(isStarted);
-    const results = await compare(loads, [16], options);
-    return [
-      ["jobs put and done, 16 loops", "servers", "a second", "µs of servers", "µs of the client"],
-      ...results.map(([result], at) => [
-        titleOf(loads[at]),
-        loads[at][1].ports.length,
-        ...rateAndCpu(result),
-      ]),
-    ];
-  });
+/** Makes the first Redis server the primary of the others. Its writes don't wait for them. */
+async function replicate({ ports: [primary, ...replicas] }) {
+  const Redis = peerLibraries()("ioredis");
+  const clients = replicas.map((port) => new Redis(port, "127.0.0.1"));
+  for (const client of clients) await client.replicaof("127.0.0.1", primary);
+  for (const client of clients) {
+    while (!(await client.info("replication")).includes("master_link_status:up")) await pause(100);
+    client.disconnect();
+  }
+}
+
+/** The load connects to the first port, as BullMQ does to the primary. */
+async function leaderFirst(hub) {
+  if (hub === null) return null;
+  const roles = await Promise.all(hub.ports.map((port) => leads("copse", port)));
+  const leader = hub.ports[roles.indexOf(true)];
+  return { ...hub, ports: [leader, ...hub.ports.filter((port) => port !== leader)] };
+}
+
+export async function measureJobs(options) {
+  const lines = [["jobs", "servers", "loops", "a second", "µs of servers", "µs of the client"]];
+  for (const members of [3, 1])
+    await withServers(options, members, members, async (started, redis, startedEarlier) => {
+      const [hub, earlier] = [await leaderFirst(started), await leaderFirst(startedEarlier)];
+      const measure = async (all, loopCounts) => {
+        const loads = all.filter(isStarted);
+        for (const [at, results] of (await compare(loads, loopCounts, options)).entries())
+          for (const [row, result] of results.entries()) {
+            const figures = rateAndCpu(result).map((figure) =>
+              Number.isNaN(figure) ? "" : figure,
+            );
+            lines.push([titleOf(loads[at]), members, loopCounts[row], ...figures]);
+          }
+      };
+      const beside = (what) => [
+        [`workQueue${what}`, hub],
+        [`workQueue${what}`, earlier, "earlier"],
+        [`BullMQ${what}`, redis],
+      ];
+      if (redis !== null) await replicate(redis);
+      await measure([...beside(""), ["workQueue behind 10 000 retries", hub]], [16]);
+      await measure(beside(", backlog"), [16, 256, 900]);
+      await measure(beside(", bulk"), [1]);
+    });
+  return lines;
 }

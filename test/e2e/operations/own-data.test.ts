@@ -131,9 +131,9 @@ it("[A22] an edge and a member without the file admit no revoked token either", 
       peers,
       ...cluster,
     ];
-    const restored = await copseOffline("snapshot", "restore", backup, ...place);
-    cluster = ["--cluster-id", /--cluster-id (\S+)/.exec(restored.out)?.[1] ?? cluster[1]!];
+    const restored = await copseOffline("snapshot", "restore", backup, ...place, "-o", "json");
     expect(restored.code, restored.err).toBe(0);
+    cluster = ["--cluster-id", JSON.parse(restored.out).cluster];
   }
   // The first member has the file and one edge, and makes the majority with the second.
   const outcomes = addresses.slice(0, 2).map(async (address) => {

@@ -75,13 +75,10 @@ export class KeptRevocations implements FaultSource {
     return this.isPending && !this.#config.isReadOnly;
   }
 
-  /** True while this member or a peer has revocations to repeat. */
+  /** True while this member has revocations to repeat, or its majority may have. */
   get isUnsure(): boolean {
-    if (this.isRepeating) return true;
-    if (!this.#awaitsPeers) return false;
-    if (this.#member?.hasRevocationsOfPeers !== true) return true;
-    this.#awaitsPeers = !this.#member.isCurrent;
-    return false;
+    if (this.#member?.isCurrent && this.#member.hasRevocationsOfPeers) this.#awaitsPeers = false;
+    return this.isRepeating || this.#awaitsPeers;
   }
 
   /** True if it can't tell which tokens are revoked. */
