@@ -446,7 +446,7 @@ it("says that --dir writes no --file", async () => {
     "--file",
     join(folder, "all"),
   );
-  expect([code, err]).toEqual([0, expect.stringContaining("all is not written")]);
+  expect([code, err]).toEqual([2, expect.stringContaining("either --dir or --file")]);
 });
 
 it("says how to accept a deletion", { tags: "slow" }, async () => {

@@ -253,9 +253,9 @@ it("a folder is not taken for a secret", async () => {
   );
 });
 
-it("revoke --lift says that it takes no time", async () => {
+it("revoke --lift refuses a time, because it would let all tokens in again", async () => {
   const { code, err } = await onFolder("revoke", "nobody", "--lift", "--before", "2020-01-01");
-  expect([code, err]).toEqual([0, expect.stringContaining("ignores --before")]);
+  expect([code, err]).toEqual([2, expect.stringContaining("leave out --before")]);
 });
 
 it("member add adds no member whose files it can't copy", async () => {

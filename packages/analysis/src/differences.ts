@@ -8,6 +8,7 @@
 import { withoutByteOrderMark } from "@copse/client/internal";
 import { formatJson } from "@copse/client/subtree-text";
 import { flagFaultOf, flagKindOf, type JsonFields } from "@copse/protocol/layouts";
+import { changedFields } from "./changed-fields.ts";
 import { isSwitchedOn, switchedOn, withShare } from "./flag-switch.ts";
 import { effectOf, listedIn } from "./flag-words.ts";
 import { hunksOf } from "./hunks.ts";
@@ -27,7 +28,10 @@ export interface Difference {
 
 /** Null for texts that are better compared by lines. Empty if only layout or order differ. */
 export function differencesOf(was: string, is: string): readonly Difference[] | null {
-  const found = contentDifferences(withoutByteOrderMark(was), withoutByteOrderMark(is), true);
+  const found = contentDifferences(
+    ...changedFields(withoutByteOrderMark(was), withoutByteOrderMark(is)),
+    true,
+  );
   return found && [...byteOrderMarkChanges(was, is), ...found];
 }
 

@@ -31,6 +31,10 @@ export async function revoke(
     throw new UsageError(
       "a certificate can't be revoked: it works until it expires or its CA is removed. Remove its grants from the rules instead",
     );
+  if (lift && before !== undefined)
+    throw new UsageError(
+      "--lift ends the revocation for all times: leave out --before, and then revoke again with it",
+    );
   const created = await createdIn(config).catch((error: unknown) => {
     if (!(error instanceof UsageError)) throw error;
     // The list only helps with names, so it must not keep a revocation back.
@@ -61,8 +65,6 @@ export async function revoke(
         `${identity} is revoked, but this name is unknown: it has no session, and no change in the history. If it is a typo, the token that you meant still works. With --config, the names of copse token list are known`,
       );
     if (shared.output === "text") print(`${identity} is ${lift ? "no longer revoked" : "revoked"}`);
-    if (lift && time !== undefined)
-      note("warning: --lift ignores --before: the credentials of all times work again");
     if (lift && !known.has(identity))
       note(`warning: ${identity} was not revoked; copse revoked lists what is`);
     if (identity !== given && !lift && time === undefined)

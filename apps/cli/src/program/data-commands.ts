@@ -1,7 +1,7 @@
 /** Commands for snapshots and data directories. */
 import type { Command } from "commander";
+import { UsageError } from "../exit-code.ts";
 import type { SourceFlags } from "../imported/zookeeper-tree.ts";
-import { note } from "../terminal.ts";
 import type { FlagSource } from "./common-options.ts";
 
 type SnapshotModule = typeof import("../commands/snapshot.ts");
@@ -68,7 +68,7 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
       const { restore, restoreToEtcd } = await snapshots();
       if ((flags.order ?? "raft") !== "raft") return restoreToEtcd(file, flags, shared());
       if (flags.cluster !== undefined)
-        note("warning: --cluster is ignored without etcd. Did you mean --cluster-id?");
+        throw new UsageError("--cluster needs --order etcd://…. With --peers, write --cluster-id");
       return restore(file, flags, shared());
     });
   program
