@@ -48,15 +48,6 @@ it.each(pairs)("[L24] beside a %s, a %s is refused until that has ended", async 
   expect(await hub.until(takes[second]!(other))).not.toBeNull();
 });
 
-it("[L24] a plain create of another kind's place is refused too", async () => {
-  const { hub, one, other } = await twoClients();
-  await hub.until(lock(one, path));
-  const create = (name: string) =>
-    hub.until(other.create(`${path}/${name}`, "", { ephemeral: true, sequential: true }));
-  await expect(create("write-")).rejects.toMatchObject({ code: "BAD_ARGUMENTS", path });
-  await expect(create("note-")).resolves.toBeDefined();
-});
-
 it("[L24] a lock may guard a value, a folder with a TTL, a queue, or other kinds below it", async () => {
   const { hub, one, other } = await twoClients();
   await hub.until(one.create("/value", "1"));

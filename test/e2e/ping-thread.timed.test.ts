@@ -1,4 +1,4 @@
-/** The thread that a client starts by itself: X8 of the recipes' SPEC.md, without `bindToProcess`. */
+/** The thread that a client starts by itself: X8 of the recipes' SPEC.md. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";

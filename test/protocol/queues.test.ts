@@ -42,13 +42,13 @@ describe("acquire", () => {
       data: "mine",
       stat: { czxid: first["czxid"] },
     });
-    const curators = await join("_c_1-lock-");
-    expect([curators["waitsFor"], (await join("lock-"))["waitsFor"]]).toEqual([
+    const curators = await join("plain/_c_1-lock-");
+    expect([curators["waitsFor"], (await join("plain/lock-"))["waitsFor"]]).toEqual([
       undefined,
       nameOf(curators),
     ]);
-    const lease = () => join("leases/lease-", { permits: 1 });
-    const tries = [await join("lock-", { try: true }), await lease(), await lease()];
+    const lease = () => join("shared/leases/lease-", { permits: 1 });
+    const tries = [await join("plain/lock-", { try: true }), await lease(), await lease()];
     expect(tries.map((reply) => Object.keys(reply).length)).toEqual([2, 4, 2]);
   });
 
@@ -149,7 +149,8 @@ describe("a work queue", () => {
     ).toMatchObject([{ name: "job-0000000001", client: "worker b" }]);
     expect((await listed(true)).map(({ path }) => path)).toEqual([
       "/one",
-      "/one/leases",
+      "/one/plain",
+      "/one/shared/leases",
       "/only-create",
       "/only-read",
       "/three",

@@ -7,4 +7,6 @@ module.exports = {
     ],
   },
   transformIgnorePatterns: ["/node_modules/(?!.*(copse|nanoid))"],
+  // Jest would take the snapshots of `copse dev` for obsolete snapshots of tests.
+  modulePathIgnorePatterns: ["/\\.copse/"],
 };

@@ -9,7 +9,7 @@ it("reports once that a txn without a session has raised the format", () => {
   const trace = { follows: false, tell: (event: unknown) => void told.push(event) };
   const applier = new Applier(new Tree(), new ChangeBuffer(0, 0), 1, trace);
   const reap = { kind: "reap", path: "/room", czxid: 1 } as const;
-  const next = txnFormats[1] + 1;
+  const next = txnFormats[1];
   const txns = [undefined, next - 1, next, next].map((format) => ({ ...reap, format }) as Txn);
   const match = () => ({ proposals: txns.map((txn) => ({ txn })), settle: null });
   applier.apply({ index: 1, term: 1, time: 1, payload: "txns" }, { match }, null);

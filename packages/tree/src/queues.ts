@@ -13,7 +13,7 @@ import { cronStateBytesMax, cronStateIn, keySuffixIn } from "@copse/protocol/lay
 import { SortedList } from "./collections/sorted-list.ts";
 import type { Znode } from "./znode.ts";
 
-/** `job` is the lease of a job. `foreign` is a place of kazoo or Curator that ours don't wait for. */
+/** `job` is the lease of a job. `foreign` is a place of kazoo or Curator with other names. */
 export type ListedLane = QueueLane | "job" | "foreign";
 
 export interface QueuedZnode {

@@ -1,6 +1,6 @@
 /**
- * The event loop's side of a client that the thread serves: it writes the beat, and reads the thread's proofs. It
- * tells the thread and the watchdog about each session.
+ * The event loop's side of a client that the thread serves: it writes the beat, and reads the
+ * thread's proofs. It tells the thread and the watchdog about each session.
  *
  * Invariant: each session has its own shared memory, so a proof never extends a later session.
  */

@@ -143,7 +143,7 @@ export class Peers {
     };
   }
 
-  /** True if this tree has all revocations that the linked members have repeated after a restore. */
+  /** True if this tree has the revocations that linked members have repeated after a restore. */
   get haveRepeated(): boolean {
     const { zxid } = this.#state.tree;
     return [...this.#linked.values()].every(({ repeatedAt = Infinity }) => repeatedAt <= zxid);

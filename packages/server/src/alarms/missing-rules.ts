@@ -1,6 +1,6 @@
 /**
- * A member that needs rules refuses all clients but admins without them. If its settings would admit other
- * clients, it is not ready, so that a rolling upgrade stops at its first member.
+ * A member that needs rules refuses all clients but admins without them. If its settings would
+ * admit other clients, it is not ready, so that a rolling upgrade stops at its first member.
  */
 import type { Member } from "@copse/replica";
 import type { Logger } from "pino";

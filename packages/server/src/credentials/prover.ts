@@ -9,7 +9,6 @@ import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";
 import { type IdentitySettings, noIdentitySettings } from "./identity-file.ts";
 import type { LoginOutcome } from "./invitations.ts";
-import type { KeptRevocations } from "./kept-revocations.ts";
 import { PasswordProver, type ProverLimits } from "./passwords.ts";
 import { TokenProver } from "./tokens.ts";
 
@@ -40,7 +39,7 @@ export class CredentialProver {
   /** Runs a check at once, or when a new hub has its first rules. */
   schedule: (check: () => void) => void = (check) => check();
   /** For the revocations that a restored hub has not repeated yet. */
-  kept: Pick<KeptRevocations, "refuses" | "isBlind"> | undefined;
+  kept: { refuses(proof: Proof): boolean; readonly isBlind: boolean } | undefined;
 
   constructor(
     superHash: string | null,

@@ -54,7 +54,7 @@ export function acquire(
   const hasTransientAncestors = write.acl === null && isTransientPlace(nameOf(write.path));
   const isRevised = hasTransientAncestors && work.format >= txnFormat.recentSets;
   const topFolder = isRevised ? topFolderOf(folder) : null;
-  const mode = { hasTransientAncestors, topFolder, skipsTakenNames: true };
+  const mode = { hasTransientAncestors, topFolder, skipsTakenNames: true, isOfLock: true };
   const created = createOwned(work, create, caller, session, mode);
   if (isRefusal(created)) return created;
   if (isRevised) tree.sweptFolders ??= sweptFoldersOf();

@@ -13,6 +13,8 @@ export interface CreateMode {
   readonly needsNoRoom?: boolean;
   /** For leases, delays and failed jobs, which hold no new data. */
   readonly skipsSchemas?: boolean;
+  /** It is refused beside another kind of lock. */
+  readonly isOfLock?: boolean;
   /** A sequential create passes over a number whose name exists. */
   readonly skipsTakenNames?: boolean;
   /** Follows the number of a sequential create. */

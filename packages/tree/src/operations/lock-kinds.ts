@@ -18,7 +18,9 @@ const kinds: ReadonlyMap<ListedLane, string> = new Map([
 ]);
 
 /** Z1 of ZooKeeper's SPEC.md. The ids of other sessions are longer. */
-const zookeeperSession = /^0x[\da-f]{1,16}$/;
+export function isOfZookeeper(session: string): boolean {
+  return /^0x[\da-f]{1,16}$/.test(session);
+}
 
 /** @param path of a new ephemeral, with its number */
 export function otherKindRefusal(tree: Tree, path: string, session: string): Refusal | null {
@@ -28,14 +30,14 @@ export function otherKindRefusal(tree: Tree, path: string, session: string): Ref
   if (own === undefined) return null;
   const isLease = lane !== "lock" && nameOf(folder) === folderName.leases;
   const top = isLease ? parentOf(folder) : folder;
-  const isOfZookeeper = zookeeperSession.test(session);
+  const isForeign = isOfZookeeper(session);
   const leases = tree.queues.at(`${top}/${folderName.leases}`);
   const other =
-    otherKindIn(tree.queues.at(top), isLease ? null : own, isOfZookeeper) ??
+    otherKindIn(tree.queues.at(top), isLease ? null : own, isForeign) ??
     (leases?.count("lease") || leases?.count("foreign")
-      ? otherKindIn(leases, isLease ? own : null, isOfZookeeper)
+      ? otherKindIn(leases, isLease ? own : null, isForeign)
       : null) ??
-    (!isOfZookeeper && isReservation(tree, top) ? "a reservation" : null);
+    (!isForeign && isReservation(tree, top) ? "a reservation" : null);
   if (other === null) return null;
   const why = `the path is in use by ${other}, which doesn't exclude ${own}: use one kind for a path`;
   return refuse("BAD_ARGUMENTS", why, top);
@@ -44,14 +46,14 @@ export function otherKindRefusal(tree: Tree, path: string, session: string): Ref
 function otherKindIn(
   queue: Queue | undefined,
   own: string | null,
-  isOfZookeeper: boolean,
+  isForeign: boolean,
 ): string | null {
   if (queue === undefined) return null;
   for (const [lane, kind] of kinds) {
     if (kind === own || queue.count(lane) === 0) continue;
-    if (!isOfZookeeper) return kind;
+    if (!isForeign) return kind;
     for (const { znode } of queue.from(queue.first(lane)!))
-      if (!zookeeperSession.test(znode.kind.owner!)) return kind;
+      if (!isOfZookeeper(znode.kind.owner!)) return kind;
   }
   return null;
 }

@@ -34,7 +34,7 @@ import { type ReservedSetting, reservedKindAt, settingAt } from "../reserved.ts"
 import { wasSwept } from "../transient.ts";
 import { kindOf, pathOf, persistent, room, statOf, transient, type Znode } from "../znode.ts";
 import { asRequested, type CreateMode } from "./create-mode.ts";
-import { otherKindRefusal } from "./lock-kinds.ts";
+import { isOfZookeeper, otherKindRefusal } from "./lock-kinds.ts";
 import { dataRefusal, ruleRefusal } from "./rule-check.ts";
 import { schemaRefusal } from "./schema-check.ts";
 import type { Work } from "./work.ts";
@@ -105,7 +105,8 @@ function create(
   const { value, isEphemeral, isContainer, ttl } = write;
   const znodes = mode.needsNoRoom ? 0 : missing.length + 1;
   const bytes = mode.needsNoRoom ? 0 : (value?.bytes ?? 0);
-  const checksKind = isEphemeral && work.format >= txnFormat.lockKinds;
+  const checksKind =
+    isEphemeral && work.format >= txnFormat.lockKinds && (mode.isOfLock || isOfZookeeper(session));
   const refusal =
     (checksKind ? otherKindRefusal(tree, path, session) : null) ??
     limitRefusal(work, write, path, missing.length, session) ??
