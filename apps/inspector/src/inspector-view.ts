@@ -307,7 +307,7 @@ export class InspectorView extends PageElement {
         await import("./dialogs/dialogs.ts");
         return renderRoot.querySelector("copse-dialog")!.open(kind);
       }
-      await import("./dialogs/transfer-dialog.ts");
+      await import("./transfers/transfer-dialog.ts");
       const transfer = renderRoot.querySelector("copse-transfer")!;
       return kind === "export" ? transfer.export() : transfer.open(kind);
     });

@@ -7,6 +7,7 @@ import { refusalDetails } from "@copse/protocol/layouts";
 import { forgoSession, keptSession } from "./login/kept-session.ts";
 import { Login } from "./login/login.ts";
 import { Model } from "./model/model.ts";
+import { hasOpenWork } from "./parts/open-work.ts";
 import { pageName, personOf } from "./parts/people.ts";
 
 // At /copse without a slash, the hub's routes would be looked for beside it.
@@ -19,6 +20,9 @@ const page = new URL(".", location.origin + location.pathname).href;
  * to a `visitor`. In both cases the page only reads.
  */
 type PageMode = "session" | "outage" | "visitor";
+
+/** How often a page that waits for the user looks whether it may change its connection. */
+const openWorkMs = 250;
 
 /** Holds the drafts of the last confirmed user. Names are not unique, so all identities count. */
 let last: { model: Model; readonly identities: string } | undefined;
@@ -59,20 +63,27 @@ function show(mode: PageMode, isSameUser: boolean): void {
   void before?.model.copse.close();
   login.isCutOff = mode === "outage";
   let hadUser = false;
-  const stop = copse.status.subscribe(({ state }) => {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const reconsider = (): void => {
+    clearTimeout(timer);
+    if (!view.isConnected) return;
     const next = nextMode(mode, copse);
-    const user = personOf(copse.identities.get());
     // A new session of a reloaded page is anonymous, and must not show what the former one read.
-    const hasLostUser = hadUser && user === null && state === "connected" && !login.isIn;
+    const isAnonymous = personOf(copse.identities.get()) === null && !login.isIn;
+    if (next === mode && !(hadUser && isAnonymous && copse.state === "connected")) return;
+    // The present client reconnects by itself, and only it can learn the outcome of its writes.
+    const isSaving = [...view.model.edits.values()].some((edit) => edit.isSaving);
+    if (isSaving || hasOpenWork(document)) timer = setTimeout(reconsider, openWorkMs);
+    else show(next, true);
+  };
+  copse.status.subscribe(() => {
+    if (!view.isConnected) return;
+    const user = personOf(copse.identities.get());
     if (user !== null && !hadUser) confirmUser(user, view.model);
     hadUser ||= user !== null;
     queueMicrotask(considerOffer);
-    if (next === mode && !hasLostUser) return;
     // Other listeners still learn of the present event.
-    queueMicrotask(() => {
-      stop();
-      if (view.isConnected) show(next, true);
-    });
+    queueMicrotask(reconsider);
   });
 }
 

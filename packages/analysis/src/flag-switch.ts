@@ -51,6 +51,16 @@ export function rememberedShare(flag: JsonFields): number | undefined {
   return typeof share === "number" ? share : undefined;
 }
 
+/** True for a flag with a share that is switched off, so that the share waits in `metadata`. */
+export function isFolded(flag: JsonFields): boolean {
+  return rememberedShare(flag) !== undefined && !isDisabled(flag);
+}
+
+/** The one form in which merges, undo and drift compare a flag: its share and lists at its top. */
+export function unfolded(source: string): string {
+  return isFolded(JSON.parse(source)) ? switchedOn(source) : source;
+}
+
 export function switchedOff(source: string): string {
   const flag = JSON.parse(source) as JsonFields;
   if (!hasSides(flag)) return withValue(source, ["state"], '"DISABLED"');

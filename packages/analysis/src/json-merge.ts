@@ -4,13 +4,19 @@
  * Invariants:
  * - Nothing is matched by its position. A list whose items can't be told apart is a conflict.
  * - Each value keeps the text that one side gave it, and the layout is theirs.
+ * - A flag is merged in one form: its switch is apart from its share, and its lists are sets.
  */
 import { formatJson } from "@copse/client/subtree-text";
+import { flagKindOf, type JsonFields } from "@copse/protocol/layouts";
+import { isFolded, switchedOff, unfolded } from "./flag-switch.ts";
 import { entriesOf, type JsonNode, sourceOf, treeOf, withEntries } from "./json-text.ts";
+import { jsonUnitsMax } from "./kinds.ts";
 import { mergeLines } from "./line-merge.ts";
 
 /** Below it, changes of both sides are a conflict. */
 const depthMax = 64;
+/** The switch edits a flag's text, which may then have the parts of both sides. */
+const flagUnitsMax = jsonUnitsMax / 4;
 const namingKeys = ["id", "key", "name"];
 
 /** A value in one of the three texts. */
@@ -59,18 +65,98 @@ function merged(
   const isAlike = sides.every((side) => side?.node.type === type);
   if (!isAlike || (!isList && type !== "object") || depth > depthMax) return sources[winner];
   const whole = sides as Three<MergeSide>;
+  // Flags are the keys of a value.
+  if (depth === 1 && whole[0].node.parent!.type === "property" && whole.some(hasShare))
+    return mergedFlag(whole, winner) ?? sources[winner];
   const parts = isList ? itemsOf(whole) : eachOf(whole, membersOf);
   const order = parts && (isList ? orderOfItems(parts) : orderOfKeys(parts));
   if (parts === null || order === null) return sources[winner];
-  const entries = order.flatMap((name) => {
+  return joined(whole, parts, order, (own) => merged(own, winner, depth + 1));
+}
+
+/** The text of an object or list with the merged entries. */
+function joined(
+  whole: Three<MergeSide>,
+  parts: Three<NamedSides>,
+  order: Iterable<string>,
+  mergeEntry: (own: Three<MergeSide | undefined>, name: string) => string | undefined,
+): string {
+  const entries = [...order].flatMap((name) => {
     const own = eachOf(parts, (part) => part.get(name));
-    const json = merged(own, winner, depth + 1);
+    const json = mergeEntry(own, name);
     if (json === undefined) return [];
     const { text, node } = (own[2] ?? own[1])!;
-    return isList ? json : text.slice(node.parent!.offset, node.offset) + json;
+    return node.parent!.type === "array"
+      ? json
+      : text.slice(node.parent!.offset, node.offset) + json;
   });
   const { text, node } = whole[2].node.children!.length > 0 ? whole[2] : whole[1];
   return withEntries(text, node, entries);
+}
+
+function hasShare({ text, node }: MergeSide): boolean {
+  const flag = JSON.parse(sourceOf(text, node)) as JsonFields;
+  return flagKindOf(flag) === "share" || isFolded(flag);
+}
+
+/** Null for a conflict of the whole flag, such as with a side that has no share. */
+function mergedFlag(flags: Three<MergeSide>, winner: ConflictWinner): string | null {
+  if (!flags.every((flag) => hasShare(flag) && flag.node.length <= flagUnitsMax)) return null;
+  const sources = eachOf(flags, ({ text, node }) => sourceOf(text, node));
+  const [wasOff, isMineOff, isTheirsOff] = eachOf(sources, (one) => isFolded(JSON.parse(one)));
+  const isOff = isMineOff === wasOff ? isTheirsOff : isMineOff;
+  const open = eachOf(sources, (source) => sideOf(unfolded(source)));
+  // The switch changes the order of the keys, so that order means nothing.
+  const json = unordered(open, eachOf(open, membersOf), (own, key) =>
+    key === "for" ? mergedLists(own, winner) : merged(own, winner, 2),
+  );
+  if (isOff === isTheirsOff && contentOf(sideOf(json)) === contentOf(open[2])) return sources[2];
+  return isOff ? switchedOff(json) : json;
+}
+
+/** The lists of a flag's `for`. A list that is missing is empty, and an empty list is removed. */
+function mergedLists(
+  sides: Three<MergeSide | undefined>,
+  winner: ConflictWinner,
+): string | undefined {
+  const lists = eachOf(sides, (side) => side ?? sideOf("{}"));
+  const parts = eachOf(lists, membersOf);
+  const isValid =
+    lists.every(({ node }) => node.type === "object") &&
+    parts.every((part) => [...part.values()].every(({ node }) => node.type === "array"));
+  if (!isValid) return merged(sides, winner, 2);
+  const json = unordered(lists, parts, (own) => {
+    const whole = eachOf(own, (side) => side ?? sideOf("[]"));
+    const list = unordered(whole, eachOf(whole, listedOf), ([base, mine, theirs]) => {
+      const kept = base === undefined ? (theirs ?? mine) : mine && theirs;
+      return kept && sourceOf(kept.text, kept.node);
+    });
+    return list === "[]" ? undefined : list;
+  });
+  return json === "{}" ? undefined : json;
+}
+
+/** Their entries come first. */
+function unordered(
+  whole: Three<MergeSide>,
+  parts: Three<NamedSides>,
+  mergeEntry: Parameters<typeof joined>[3],
+): string {
+  return joined(whole, parts, new Set([...parts[2].keys(), ...parts[1].keys()]), mergeEntry);
+}
+
+/** A number and the string with its digits list the same user. */
+function listedOf({ text, node }: MergeSide): NamedSides {
+  return new Map(
+    node.children!.map((item) => [
+      item.type === "string" ? (item.value as string) : sourceOf(text, item),
+      { text, node: item },
+    ]),
+  );
+}
+
+function sideOf(text: string): MergeSide {
+  return { text, node: treeOf(text, Number.POSITIVE_INFINITY)! };
 }
 
 /** Its text without the layout, and with one spelling for each string. */

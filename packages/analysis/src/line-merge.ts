@@ -52,6 +52,13 @@ export function markDifferences(
   return applied(mine, 0, mine.length, hunks);
 }
 
+/** The numbers of the lines that `marked` may have written, from 1. */
+export function markerLinesOf(text: string, withSeparators: boolean): readonly number[] {
+  const isMarker = (line: string): boolean =>
+    /^(<{7} mine|>{7} theirs)$/.test(line) || (withSeparators && line === "=======");
+  return text.split("\n").flatMap((line, at) => (isMarker(line.trim()) ? at + 1 : []));
+}
+
 function marked(mine: readonly string[], theirs: readonly string[]): readonly string[] {
   return ["<<<<<<< mine", ...mine, "=======", ...theirs, ">>>>>>> theirs"];
 }

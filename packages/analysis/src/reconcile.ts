@@ -7,8 +7,8 @@
  * - Layout, the order of keys and the spelling of numbers are no drift.
  * - A flag is compared in one form: being switched off is one key, beside its share and lists.
  */
-import { flagFaultOf, flagKindOf, isDisabled, type JsonFields } from "@copse/protocol/layouts";
-import { isSwitchedOn, rememberedShare, switchedOff, switchedOn } from "./flag-switch.ts";
+import { flagFaultOf, flagKindOf, type JsonFields } from "@copse/protocol/layouts";
+import { isFolded, isSwitchedOn, switchedOff, unfolded } from "./flag-switch.ts";
 import { entriesOf, type JsonNode, sourceOf, treeOf, withEntries } from "./json-text.ts";
 import { jsonUnitsMax } from "./kinds.ts";
 import { merge } from "./merge.ts";
@@ -68,11 +68,9 @@ function compare(
   if (!baseFlag || !fileFlag || !hubFlag) return whole;
 
   const [wasOff, isOffInFile, isOff] = [baseFlag, fileFlag, hubFlag].map(isFolded);
-  const unfolded = [base!, file, hub].map((side) =>
-    isFolded(flagOf(side)!) ? sideOf(switchedOn(textOf(side)!)) : side,
-  );
-  if (new Set(unfolded.map((side) => flagKindOf(flagOf(side)))).size > 1) return whole;
-  const inner = compareKeys(unfolded[0], unfolded[1], unfolded[2], place);
+  const open = [base, file, hub].map((side) => sideOf(unfolded(textOf(side)!)));
+  if (new Set(open.map((side) => flagKindOf(flagOf(side)))).size > 1) return whole;
+  const inner = compareKeys(open[0], open[1], open[2], place);
   const isSwitched = isOff !== wasOff && isOff !== isOffInFile;
   if (!isSwitched && inner.drifted.length === 0) return accepted;
   const kept = (isSwitched ? isOff : isOffInFile) ? switchedOff(inner.kept!) : inner.kept!;
@@ -120,11 +118,6 @@ function isSame(one: ComparedSide, other: ComparedSide, depth = 0): boolean {
   // Long integers must not become equal by rounding.
   const isInteger = (side: ComparedSide): boolean => /^-?\d+$/.test(textOf(side)!);
   return one!.node!.value === other.node.value && !(isInteger(one) && isInteger(other));
-}
-
-/** True for a flag with a share that is switched off, so that the share waits in `metadata`. */
-function isFolded(flag: JsonFields): boolean {
-  return rememberedShare(flag) !== undefined && !isDisabled(flag);
 }
 
 function flagOf(side: ComparedSide): JsonFields | null {

@@ -31,20 +31,17 @@ export async function undoByMerge(
   const guard: Guard[] = [];
   for (const change of changes) {
     const { path } = change;
-    const present = await copse.get(path).catch(() => null);
     const newest = (await history(copse, path, { limit: 1 })).changes[0]?.is ?? null;
-    const late = lateUndoOf(change, newest);
+    const late = await lateUndoOf(copse, change, newest);
     if (late.kind === "undone") continue;
     if (change.was === null || change.is === null) {
       const message = `nothing was undone, because --merge reverts only changed values, and this znode was ${change.was === null ? "created" : "deleted"}. Undo each path separately: copse undo ${zxid} PATH, with --merge for a value`;
       throw new CopseError("BAD_VERSION", message, { path });
     }
-    // A set with the same data raises the version, but is not in the history.
-    if (late.kind !== "merged" || present === null || present.data !== newest!.data)
-      throw conflictOf(change);
-    const is = { ...newest!, version: present.stat.version };
+    if (late.kind !== "merged") throw conflictOf(change);
+    const is = { ...newest!, version: late.version };
     merged.push({ ...change, is, was: { ...is, version: is.version + 1, data: late.data } });
-    guard.push({ path, czxid: present.stat.czxid });
+    guard.push(late.guard);
   }
   const ops = merged.map(
     ({ path, was, is }) => ({ op: "set", path, data: was!.data!, version: is!.version }) as const,

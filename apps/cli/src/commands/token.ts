@@ -4,6 +4,8 @@ import { isCopseError } from "@copse/client";
 import { claimsOf } from "@copse/client/internal";
 import { type GivenSettings, ownKeysOf, signToken } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
+import { answererAt, isDown } from "../setup/hub-probe.ts";
+import { currentMembers } from "../setup/removed-members.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
 import { variableSigner } from "../setup/variable-access.ts";
@@ -20,8 +22,9 @@ export interface TokenFlags {
 }
 
 const dayMs = 86_400_000;
+const probeMsMax = 1_000;
 
-/** No hub is asked. */
+/** No hub is needed. */
 export async function createToken(
   name: string,
   { config, role, expires, loginExpires, link: isLink = false }: TokenFlags,
@@ -32,7 +35,12 @@ export async function createToken(
   if (loginExpires !== undefined && !isLink) throw new UsageError("--login-expires needs --link");
   const member = config === undefined ? null : memberOf(config);
   const { settings, identity } = member ?? variableSigner();
-  const page = isLink ? pageOf(settings, config ?? "the environment") : null;
+  const page = !isLink
+    ? null
+    : pageOf(
+        config === undefined ? settings : await runningMember(settings, config),
+        config ?? "the environment",
+      );
   // Whoever passes only --expires means that all access ends then.
   const loginMs = loginExpires ?? expires ?? loginDaysDefault * dayMs;
   // A link stays in chats, mailboxes and the browser's history.
@@ -79,6 +87,24 @@ export async function createToken(
 
 function timeOf(seconds: number): string {
   return new Date(seconds * 1_000).toISOString().replace(/\.\d+/, "");
+}
+
+/** Without a proxy, each member has its own page. Prefers the given member, also if none runs. */
+async function runningMember(own: GivenSettings, config: string): Promise<GivenSettings> {
+  const hasPage = ({ advertise, inspector }: GivenSettings): boolean =>
+    advertise !== undefined && inspector !== "admin" && inspector !== "off";
+  const hub = new WrittenHub(config);
+  const others = currentMembers(hub)
+    .map(({ settings }) => settings)
+    .filter((one) => hasPage(one) && one.advertise !== own.advertise);
+  if (!hasPage(own) || others.length === 0) return own;
+  const timeout = (): AbortSignal => AbortSignal.timeout(probeMsMax);
+  if (!(await isDown(own.advertise!, timeout()))) return own;
+  // The link has a token, so it must not lead to another program.
+  const key = hub.keysOf()[0]?.fingerprint ?? null;
+  for (const other of others)
+    if ((await answererAt(other.advertise!, key, timeout())) === "own-hub") return other;
+  return own;
 }
 
 /** @throws UsageError */

@@ -2,18 +2,14 @@
  * Moments as people type them, and as `history` prints them. A printed time selects the state of
  * its line: whole seconds mean the end of that second.
  */
+import { endOfSecond, isFuture, secondMs } from "@copse/analysis/moments";
 import type { Copse } from "@copse/client";
 import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
 import { missingHistoryOf } from "../history-policy.ts";
 
-const secondMs = 1_000;
-
 const wanted = "a zxid, a time such as 2026-12-31T18:00, how long ago (10m, 2h, 3d), or v3";
-
-/** Clocks differ, and a time with whole seconds means the end of that second. */
-const aheadMsMax = 60_000;
 
 /** Returns null unless the text is a zxid, or an ETag of `/v1/znodes`, which begins with one. */
 export function zxidIn(text: string): number | null {
@@ -29,7 +25,7 @@ export async function pastMomentOf(copse: Copse, path: string, text: string): Pr
   const when = await momentOf(copse, path, text);
   if (typeof when !== "number") {
     const { time } = await history(copse, path, { limit: 1, data: false });
-    if (when.getTime() <= Math.max(time, Date.now()) + aheadMsMax) return when;
+    if (!isFuture(when, time)) return when;
     throw new UsageError(`${text} is in the future: expected ${wanted}`);
   }
   if (when > copse.zxid) await copse.sync();
@@ -54,7 +50,7 @@ export async function momentOf(copse: Copse, path: string, text: string): Promis
   if (Number.isNaN(time.getTime()) || Number.isFinite(Number(text)))
     throw new UsageError(`${text} is not a point in history: expected ${wanted}`);
   const hasWholeSeconds = /\d:\d\d:\d\d(?![.\d])/.test(text);
-  return hasWholeSeconds ? new Date(time.getTime() + secondMs - 1) : time;
+  return hasWholeSeconds ? endOfSecond(time) : time;
 }
 
 /** A time has milliseconds if a later one of `all` is in the same second. */

@@ -119,7 +119,7 @@ async function planLateUndo(
   title: string,
 ): Promise<Reversal> {
   const { path, is } = change;
-  const late = lateUndoOf(change, newest.is);
+  const late = await lateUndoOf(copse, change, newest.is);
   if (late.kind === "undone")
     return { title, note: "This change is undone already.", writes: [], others: 0, action: null };
   if (late.kind !== "merged") {
@@ -128,10 +128,8 @@ async function planLateUndo(
     const plan = await planRestore(copse, change, "was");
     return { ...plan, note: plan.note === null ? note : `${note} ${plan.note}` };
   }
-  const { stat } = await copse.get(path);
-  const guard = { path, czxid: stat.czxid };
   const run = async (why: string): Promise<string> => {
-    await copse.set(path, late.data, { version: newest.is!.version, guard, why });
+    await copse.set(path, late.data, { version: late.version, guard: late.guard, why });
     return "The change was undone.";
   };
   const action = { title: "Undo the change", why: `undid version ${is!.version}`, run };

@@ -119,6 +119,7 @@ export class ActionDialog extends ModalDialog {
     const name = String(fields.get("name"));
     const isSequential = kind === "sequential" || kind === "ephemeral-sequential";
     if (name === "" && !isSequential) throw "Enter a name.";
+    if (/^\.\.?$/.test(name) && !isSequential) throw `“${name}” can't be a name: choose another.`;
     const path = joinPath(this.#path, name);
     const created = await this.model.copse.create(path, data === "" ? null : data, {
       sequential: isSequential,

@@ -3,8 +3,8 @@
  *
  * Invariant: the page only collects the identities that both mention. The hub gives each verdict.
  */
-import type { AclItem, Copse } from "@copse/client";
-import { joinPath } from "@copse/client/path";
+import { type AclItem, type Copse, isCopseError, type Permission } from "@copse/client";
+import { joinPath, parentOf } from "@copse/client/path";
 import { ownIssuer, refusalDetails } from "@copse/protocol/layouts";
 import { permissions } from "../parts/permissions.ts";
 
@@ -19,7 +19,7 @@ export interface EffectiveAccess {
   readonly remark: string;
 }
 
-interface StoredRule {
+export interface StoredRule {
   readonly path: string;
   readonly allow: readonly AclItem[];
 }
@@ -48,8 +48,9 @@ export async function effectiveAccess(
   if (matching === undefined) return null;
   if (!isAdmin)
     return { rows: [await rowOf("You", {})], remark: "Only admins see the access of others." };
-  const { rules } = JSON.parse((await copse.get("/copse/rules")).data!) as { rules: StoredRule[] };
-  const all = [...rules, { path, allow: acl }].flatMap((rule) => granteesOf(rule, path));
+  const all = [...(await storedRules(copse)), { path, allow: acl }].flatMap((rule) =>
+    granteesOf(rule, path),
+  );
   const grantees = new Map(all.map((identities) => [identities.join(" + "), identities]));
   grantees.delete("world anyone");
   // The hub can't be asked about an address.
@@ -67,6 +68,40 @@ export async function effectiveAccess(
   return { rows, remark: `The hub’s admins may do everything.${rest}` };
 }
 
+/**
+ * The hub doesn't know which claims a user's token has. Returns the claims that would grant the
+ * permission, or null unless `identities` has a token without any claim.
+ */
+export async function claimsThatGrant(
+  copse: Copse,
+  path: string,
+  permission: Permission,
+  identities: readonly string[],
+): Promise<readonly string[] | null> {
+  const issuer = identities.map((one) => /^token[ :]([^:]+):/.exec(one)?.[1]).find(Boolean);
+  if (issuer === undefined || identities.some((one) => /^claim[ :]/.test(one))) return null;
+  const own = await copse
+    .getAcl(permission === "create" || permission === "delete" ? parentOf(path) : path)
+    .catch(() => ({ acl: [] }));
+  const named = [...(await storedRules(copse)), { path, allow: own.acl }].flatMap((rule) =>
+    granteesOf(rule, path),
+  );
+  const claims = [...new Set(named.flat())].filter((one) => one.startsWith(`claim ${issuer}:`));
+  const granting = claims.slice(0, granteesMax).map(async (claim) => {
+    const as = [...identities, claim].flatMap(withIssuer);
+    return (await copse.explain(path, permission, { as })).allowed ? [claim] : [];
+  });
+  return (await Promise.all(granting)).flat();
+}
+
+/** For admins. Empty on a hub without rules. */
+export async function storedRules(copse: Copse): Promise<readonly StoredRule[]> {
+  const stored = await copse.get("/copse/rules").catch((error: unknown) => {
+    if (!isCopseError(error, "NO_NODE")) throw error;
+  });
+  return stored?.data ? (JSON.parse(stored.data) as { rules: StoredRule[] }).rules : [];
+}
+
 /** Null unless `who` is one of the grantees that `copse init` writes. */
 export function plainNameOf(who: string): string | null {
   if (who === `issuer ${ownIssuer}`) return "anyone with a token";
@@ -77,7 +112,7 @@ export function plainNameOf(who: string): string | null {
 }
 
 /** Those of a rule that concerns the path or its children, with its variables filled in. */
-function granteesOf({ path: pattern, allow }: StoredRule, path: string): string[][] {
+export function granteesOf({ path: pattern, allow }: StoredRule, path: string): string[][] {
   const [parts, names] = [pattern, path].map((one) => one.split("/").filter(Boolean)) as [
     string[],
     string[],
@@ -94,7 +129,7 @@ function granteesOf({ path: pattern, allow }: StoredRule, path: string): string[
 }
 
 /** Each token also proves its issuer. */
-function withIssuer(identity: string): string[] {
-  const issuer = /^(?:token|claim) ([^:]+):/.exec(identity)?.[1];
+export function withIssuer(identity: string): string[] {
+  const issuer = /^(?:token|claim)[ :]([^:]+):/.exec(identity)?.[1];
   return issuer === undefined ? [identity] : [identity, `issuer ${issuer}`];
 }

@@ -17,6 +17,8 @@ export const sortedMax = 5_000;
 const pageRows = 50;
 const valueBytesMax = 1_024;
 const readMax = 500;
+/** Changed children that are corrected one by one in an order that is kept. */
+const touchedMax = 100;
 /** A large folder keeps its order for longer, which bounds the traffic. Stats cost more. */
 const keptMsPerChild = { name: 2, value: 10, time: 10 };
 
@@ -49,8 +51,26 @@ export interface ChildrenPage {
   readonly total: number;
   readonly next: ChildCursor | undefined;
   readonly queue: QueueRow | null;
+  /** The folder changes faster than it is sorted. */
+  readonly isBehind?: boolean;
   /** With the names that pass the filter, on all pages. Null if the folder is too large. */
   readonly sorted: (SortedNames & { readonly order: ChildOrder }) | null;
+}
+
+interface KeptOrder {
+  readonly order: ChildOrder;
+  readonly pzxid: number;
+  readonly until: number;
+  readonly children: Map<string, RankedChild>;
+  sorted: SortedNames;
+  /** More children have changed than were corrected. */
+  isBehind: boolean;
+}
+
+interface RankedChild {
+  readonly name: string;
+  readonly rank: ValueRank;
+  readonly isUnread: boolean;
 }
 
 type UnreadChild = Omit<ChildRow, "value">;
@@ -59,11 +79,19 @@ export class ChildTable {
   readonly #copse: Copse;
   readonly #path: string;
   readonly #values: Map<string, { mzxid: number; value: string | null }> = new Map();
-  #kept: { order: ChildOrder; pzxid: number; until: number; sorted: SortedNames } | null = null;
+  #kept: KeptOrder | null = null;
+  /** The children that have changed since the order was made or corrected. */
+  readonly #touched: Set<string> = new Set();
 
   constructor(copse: Copse, path: string) {
     this.#copse = copse;
     this.#path = path;
+  }
+
+  /** @param name a child that has changed; null if changes may have been missed */
+  touch(name: string | null): void {
+    if (name !== null && this.#touched.size < touchedMax) this.#touched.add(name);
+    else if (this.#kept !== null) this.#kept.isBehind = true;
   }
 
   /** A new `order` object sorts again at once. */
@@ -79,10 +107,16 @@ export class ChildTable {
     const from = typeof start === "number" ? start : 0;
     const to = from + pageRows;
     const children = await this.#withValues(await this.#withStats(names.slice(from, to)));
+    // The whole page was deleted, and the order doesn't know it yet.
+    if (children.length === 0 && from < names.length && this.#kept!.pzxid !== stat.pzxid) {
+      this.#kept = null;
+      return this.read(order, filter, start);
+    }
     return {
       children,
       total,
       queue,
+      isBehind: this.#kept!.isBehind,
       next: to < names.length ? to : undefined,
       sorted: { order, names, unread },
     };
@@ -102,39 +136,50 @@ export class ChildTable {
 
   async #names(order: ChildOrder, { pzxid, numChildren }: Stat): Promise<SortedNames> {
     const kept = this.#kept;
-    const isCurrent = order.by === "name" && kept?.pzxid === pzxid;
-    if (kept?.order === order && (isCurrent || performance.now() < kept.until)) return kept.sorted;
-    const sorted = await this.#sort(order);
+    const touched = [...this.#touched];
+    this.#touched.clear();
+    if (kept?.order === order && order.by === "name" && kept.pzxid === pzxid) {
+      kept.isBehind = false;
+      return kept.sorted;
+    }
+    if (kept?.order === order && performance.now() < kept.until) {
+      if (touched.length === 0) return kept.sorted;
+      const found = await this.#ranked(order, await this.#withStats(touched));
+      for (const name of touched) kept.children.delete(name);
+      for (const child of found) kept.children.set(child.name, child);
+      kept.sorted = sortedBy(order, [...kept.children.values()]);
+      return kept.sorted;
+    }
+    const all =
+      order.by === "name"
+        ? (await this.#copse.children(this.#path)).children.map((name) => ({
+            name,
+            rank: null,
+            isUnread: false,
+          }))
+        : await this.#ranked(order, (await this.#copse.childrenWithStats(this.#path)).children);
     this.#kept = {
       order,
       pzxid,
-      sorted,
       until: performance.now() + numChildren * keptMsPerChild[order.by],
+      children: new Map(all.map((child) => [child.name, child])),
+      sorted: sortedBy(order, all),
+      isBehind: false,
     };
-    return sorted;
+    return this.#kept.sorted;
   }
 
-  async #sort({ by, key, isDescending }: ChildOrder): Promise<SortedNames> {
-    const sign = isDescending ? -1 : 1;
-    if (by === "name") {
-      const { children } = await this.#copse.children(this.#path);
-      const names = children.toSorted((one, other) => sign * compareNaturally(one, other));
-      return { names, unread: 0 };
-    }
-    const { children } = await this.#copse.childrenWithStats(this.#path);
-    const rows = by === "time" ? [] : await this.#withValues(children);
-    const unread = rows.filter(({ stat, value }) => value === null && stat.dataLength > 0).length;
-    const ranked =
-      by === "time"
-        ? children.map(({ name, stat }) => ({ name, rank: stat.mzxid }))
-        : rows.map(({ name, value }) => ({ name, rank: rankOf(value, key) }));
-    const names = ranked
-      .sort(
-        (one, other) =>
-          compareRanks(one.rank, other.rank, sign) || compareNaturally(one.name, other.name),
-      )
-      .map(({ name }) => name);
-    return { names, unread };
+  async #ranked(
+    { by, key }: ChildOrder,
+    children: readonly UnreadChild[],
+  ): Promise<readonly RankedChild[]> {
+    if (by !== "value")
+      return children.map(({ name, stat }) => ({ name, rank: stat.mzxid, isUnread: false }));
+    return (await this.#withValues(children)).map(({ name, stat, value }) => ({
+      name,
+      rank: rankOf(value, key),
+      isUnread: value === null && stat.dataLength > 0,
+    }));
   }
 
   async #withStats(names: readonly string[]): Promise<readonly UnreadChild[]> {
@@ -171,6 +216,17 @@ export class ChildTable {
 }
 
 type ValueRank = number | string | null;
+
+function sortedBy({ by, isDescending }: ChildOrder, children: readonly RankedChild[]): SortedNames {
+  const sign = isDescending ? -1 : 1;
+  const sorted = children.toSorted((one, other) =>
+    by === "name"
+      ? sign * compareNaturally(one.name, other.name)
+      : compareRanks(one.rank, other.rank, sign) || compareNaturally(one.name, other.name),
+  );
+  const unread = children.filter(({ isUnread }) => isUnread).length;
+  return { names: sorted.map(({ name }) => name), unread };
+}
 
 function rankOf(value: string | null, key: string | undefined): ValueRank {
   const text =

@@ -13,6 +13,10 @@ export interface Edit {
   problem: string | null;
   isSaving: boolean;
   why: string;
+  /** The places of the numbers that the form has emptied, as `kindOfPlace` names them. */
+  emptied?: ReadonlySet<string>;
+  /** After a conflict: how many lines that look like markers the two sides had themselves. */
+  ownMarkers?: number;
 }
 
 /** An ACL as JSON that is not saved yet. */
@@ -27,6 +31,7 @@ export interface SavedEdit {
   readonly stat: Stat;
   /** The data that it replaced. */
   readonly replaced: string | Uint8Array | null;
+  readonly written: string | Uint8Array;
 }
 
 /** The message after a save or a deletion. */

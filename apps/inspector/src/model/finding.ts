@@ -51,8 +51,17 @@ export async function childPage(
 
 type FoundPages = AsyncGenerator<{ readonly paths: readonly string[]; readonly looked: number }>;
 
+/** The hub compares only names, so a text with slashes is sought by its last name. */
+export async function* findPaths(model: Model, text: string): FoundPages {
+  const wanted = text.replace(/\/+$/, "");
+  const name = wanted.slice(wanted.lastIndexOf("/") + 1);
+  if (name === "") return;
+  for await (const { paths, looked } of findNames(model, name))
+    yield { paths: paths.filter((path) => includesText(path, wanted)), looked };
+}
+
 /** The op `search` is faster, but only for admins. */
-export async function* findNames(model: Model, text: string): FoundPages {
+async function* findNames(model: Model, text: string): FoundPages {
   const { copse } = model;
   await Promise.all([model.lookAtStanding(), model.listed]);
   if (!model.standing?.isAdmin) {

@@ -246,6 +246,9 @@ export class Model {
   }
 
   select(path: string): void {
+    // A filter that is left over would hide the znode in the tree.
+    const isShown = nameOf(path).toLowerCase().includes(this.#filter.trim().toLowerCase());
+    if (!isShown && !this.#lists.has(path)) this.#filter = "";
     if (path !== this.selectedPath || this.selected.kind === "loading") {
       this.#subscribers = null;
       this.#stopSelected();

@@ -3,7 +3,8 @@
  * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
  */
 
-import { textIn } from "@copse/analysis/kinds";
+import { hasFlags, parsed, textIn } from "@copse/analysis/kinds";
+import type { LiveZnode } from "@copse/client";
 import {
   type CronState,
   cronStateIn,
@@ -24,6 +25,11 @@ const settingsUnitsMax = 16_384;
 export function isSettings(path: string, data: string | null, value: unknown): boolean {
   if (!isFields(value) || isCronState(value) || isJobPath(path)) return false;
   return Object.keys(value).length > 0 && data!.length <= settingsUnitsMax;
+}
+
+/** An empty znode that is named like flags gets their form, unless it is a folder. */
+export function holdsFlags({ path, data, stat }: LiveZnode): boolean {
+  return hasFlags(path, !data && stat.numChildren === 0 ? {} : parsed(data));
 }
 
 export function isCronState(value: unknown): value is CronState {

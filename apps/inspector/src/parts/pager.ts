@@ -19,6 +19,25 @@ export class Pager<Cursor> {
     this.#turn([]);
   }
 
+  /** Reads the present page. If its rows are gone, reads the nearest page before it that has some. */
+  async read<Page>(
+    load: (start: Cursor | undefined) => Promise<Page>,
+    isEmpty: (page: Page) => boolean,
+  ): Promise<Page> {
+    for (;;) {
+      const starts = this.#starts;
+      const page = await load(this.start);
+      // The user may have turned the page meanwhile.
+      if (starts.length === 0 || starts !== this.#starts || !isEmpty(page)) return page;
+      this.#starts = starts.slice(0, -1);
+    }
+  }
+
+  /** For rows that the page has already, and whose cursor is their position. */
+  keepWithin(this: Pager<number>, count: number): void {
+    this.#starts = this.#starts.filter((start) => start < count);
+  }
+
   field(label: string): Markup {
     const onInput = ({ target }: Event): void => {
       this.filter = (target as HTMLInputElement).value.trim();

@@ -16,6 +16,7 @@ export function sentence(error: unknown): string {
       return "This server allows no changes.";
     case "SESSION_EXPIRED":
     case "UNAVAILABLE":
+    case "CLOSED":
       return error.outcome === "unknown"
         ? "The connection was lost before the reply: the change may or may not have been made. Check before you try again."
         : "There is no connection. Nothing was done.";
@@ -24,6 +25,11 @@ export function sentence(error: unknown): string {
     case "NO_CHILDREN_FOR_EPHEMERALS":
       return "An ephemeral znode can't have children.";
     default:
-      return error.message;
+      return asSentence(error.message.replace(`${error.code}: `, ""));
   }
+}
+
+/** For the messages of the hub and of libraries, which are written for a terminal. */
+export function asSentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.!?]$/.test(text) ? "" : ".");
 }

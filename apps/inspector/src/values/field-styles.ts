@@ -121,6 +121,9 @@ export const fieldStyles: CSSResult = css`
     gap: var(--s1);
     font-weight: 400;
   }
+  form:not(:has(input:not(:placeholder-shown))) + .unadded {
+    display: none;
+  }
   :is(details, .adder) .more {
     margin-block-start: var(--s2);
   }

@@ -19,7 +19,7 @@ const flagsMax = 200;
 const valueUnitsMax = 80;
 
 export class FlagTrialView extends PageElement {
-  static override properties = reactive("text", "filter", "user", "traits");
+  static override properties = reactive("text", "names", "isDraft", "user", "traits");
   static override styles = css`
     details > div {
       display: grid;
@@ -40,7 +40,9 @@ export class FlagTrialView extends PageElement {
   `;
 
   text = "";
-  filter = "";
+  /** The flags that pass the form's filter. */
+  names: readonly (string | number)[] = [];
+  isDraft = false;
   user = "";
   /** The user's properties, as typed. */
   traits = "";
@@ -67,9 +69,9 @@ export class FlagTrialView extends PageElement {
       ...(this.user.trim() !== "" && { targetingKey: this.user.trim() }),
     };
     const flags = flagSet("/").parse(this.text);
-    const wanted = this.filter.trim().toLowerCase();
-    const names = Object.keys(flags).filter((name) => name.toLowerCase().includes(wanted));
-    return html`<ul>${names
+    const names = this.names.map(String);
+    if (names.length === 0) return html`No flag matches the filter.`;
+    return html`${this.isDraft ? html`<p class="empty">With your changes, which are not saved yet:</p>` : nothing}<ul>${names
       .slice(0, flagsMax)
       .map((name) => html`<li><b>${name}</b>: ${answerOf(flags, name, context)}</li>`)}</ul>
       ${names.length > flagsMax ? html`<p class="empty">The filter finds the other flags.</p>` : nothing}`;
@@ -78,7 +80,11 @@ export class FlagTrialView extends PageElement {
 
 function answerOf(flags: FlagSet, name: string, context: UserContext): string {
   const flag = flags[name];
-  if (!isFields(flag) || flagKindOf(flag) === null) return `${inWords(flag)}, as for everyone`;
+  if (!isFields(flag)) return `${inWords(flag)}, as for everyone`;
+  if (flagKindOf(flag) === null)
+    return "share" in flag
+      ? "no share applies, so programs get this whole object or their own default. A share must be a number without quotes, beside “on” and “off”"
+      : `${inWords(flag)}, as for everyone`;
   const resolve = (given: UserContext): ReturnType<typeof evaluate> | null => {
     // An evaluation needs a default of the value's type.
     for (const like of [false, "", 0, {}])

@@ -10,11 +10,12 @@ import { live } from "lit/directives/live.js";
 import { type FormField, type FormState, idOf, isFixed, typedIn, valueAt } from "./form-field.ts";
 import { erase } from "./form-keys.ts";
 import { withInserted, withLineFeeds, withTyped } from "./line-breaks.ts";
-import { type FormChoice, numberIn } from "./shapes.ts";
+import { type FormChoice, isNullable, numberIn } from "./shapes.ts";
 
 /** A longer string gets a field of several lines. */
 const lineUnitsMax = 80;
-const jsonNumber = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
+/** A browser rounds a number with more digits when it steps it. */
+const steppedDigitsMax = 15;
 
 export function switchOf(
   { place, shape }: FormField,
@@ -52,23 +53,40 @@ export function numberInput(form: FormState, field: FormField): TemplateResult {
   const { place, node, shape, isRequired, isDeclared } = field;
   const mayBeAbsent = isDeclared && (!isRequired || nodeAt(form.baseRoot, place) === undefined);
   const id = idOf(place);
+  const present = node?.type === "number" ? sourceOf(form.text, node) : "";
   const onInput = (event: Event): void => {
+    const input = event.target as HTMLInputElement;
+    // Firefox gives a step this type, and the other browsers give it none.
+    const { inputType = "insertReplacementText" } = event as Partial<InputEvent>;
+    if (
+      inputType === "insertReplacementText" &&
+      present.replace(/\D/g, "").length > steppedDigitsMax
+    ) {
+      input.value = present;
+      return;
+    }
     form.typing = id;
-    const typed = typedIn(event);
-    if (typed !== "") form.set(place, jsonNumber.test(typed) ? typed : String(Number(typed)));
+    const { badInput } = input.validity;
+    if (input.value !== "") form.set(place, asJsonNumber(input.value));
     // A half-typed number must not pass for an absent one.
-    else if (mayBeAbsent && !(event.target as HTMLInputElement).validity.badInput)
-      erase(form, field);
+    else if (mayBeAbsent && !badInput) erase(form, field);
     else {
       form.emptied.add(id);
-      form.set(place, "null");
+      form.set(place, "null", badInput || !isNullable(shape));
     }
   };
   return html`<input id=${id} type="number" aria-describedby="${id}-notes"
     aria-invalid=${form.violation?.pointer === pointerOf(place)} ?readonly=${isFixed(shape)}
     min=${numberIn(shape, "minimum") ?? nothing} max=${numberIn(shape, "maximum") ?? nothing}
     step=${numberIn(shape, "multipleOf") ?? (shape.type === "integer" ? 1 : "any")}
-    .value=${form.typing === id ? noChange : live(node?.type === "number" ? sourceOf(form.text, node) : "")} @input=${onInput} />`;
+    .value=${form.typing === id ? noChange : live(present)} @input=${onInput} />`;
+}
+
+/** Corrects the spelling of a number field's value, such as 007 or .5, and keeps every digit. */
+export function asJsonNumber(typed: string): string {
+  return typed.replace(/^\+?(-?)0*(\d*)(?:(\.\d+)|\.)?/, (_, sign, whole, fraction = "") =>
+    [sign, whole || "0", fraction].join(""),
+  );
 }
 
 export function isEmptiedNumber(form: FormState, { place, node }: FormField): boolean {

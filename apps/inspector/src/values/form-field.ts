@@ -40,8 +40,11 @@ export interface FormState {
   readonly multiline: Set<string>;
   /** The ids of the numbers that have been emptied, which makes them null. */
   readonly emptied: Set<string>;
-  /** @param json null removes the key or item */
-  set(place: JsonPlace, json: string | null): void;
+  /**
+   * @param json null removes the key or item
+   * @param isEmptied for a number that becomes null: true if it is only unfinished
+   */
+  set(place: JsonPlace, json: string | null, isEmptied?: boolean): void;
   /** For a button that its own click removes. */
   focusLater(place: JsonPlace): void;
 }

@@ -22,7 +22,7 @@ import { live } from "lit/directives/live.js";
 import { icon } from "../parts/icons.ts";
 import { flagKindOf, type JsonFields } from "../parts/kinds.ts";
 import type { Markup } from "../parts/page-element.ts";
-import { choiceOf, switchOf } from "./form-controls.ts";
+import { asJsonNumber, choiceOf, switchOf } from "./form-controls.ts";
 import {
   childOf,
   type FormField,
@@ -37,6 +37,7 @@ import {
 import { problemAt, rowOf } from "./form-rows.ts";
 import { namedUsers } from "./named-users.ts";
 import { type FieldShape, shapeOf } from "./shapes.ts";
+import { shareOf } from "./unfinished.ts";
 
 export function flagOf(
   form: FormState,
@@ -104,11 +105,12 @@ function turn(form: FormState, { place, node }: FormField, on: boolean): void {
   form.set(place, isBack ? before : (on ? switchedOn : switchedOff)(source));
 }
 
-/** A flag is invalid if its share is not from 0 to 100. */
+/** An empty field has the saved share, because a flag without a share would lose its form. */
 function typeShare(form: FormState, place: JsonPlace, event: Event): void {
   form.typing = idOf(place);
-  if (typedIn(event) !== "")
-    form.set(place, String(Math.min(100, Math.max(0, Number(typedIn(event))))));
+  const saved = nodeAt(form.baseRoot, place.slice(0, 1));
+  const share = saved && shareOf(JSON.parse(sourceOf(form.base, saved)));
+  form.set(place, asJsonNumber(typedIn(event) || String(share ?? 0)));
 }
 
 export function shareButton(form: FormState, field: FormField): Markup {
@@ -141,7 +143,7 @@ export function listedFlags(
 
 export function newFlag(
   form: FormState,
-  flags: JsonNode,
+  flags: JsonNode | undefined,
   { keywords }: FieldShape,
 ): TemplateResult {
   const areBooleans = shapeOf(keywords["additionalProperties"], form.schema).type === "boolean";
@@ -166,7 +168,7 @@ export function newFlag(
     form.filter = "";
     inputs.reset();
   };
-  return html`<details><summary class="button">${icon("plus")}New flag</summary><form class="named" @submit=${add}>
+  return html`<details><summary class="button">${icon("plus")}New flag</summary><form class="named" data-draft @submit=${add}>
     <label>Name<input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off"
       autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} /></label>
     <label>Description<input aria-label="Description of the new flag" autocomplete="off" ?disabled=${areBooleans} /></label>

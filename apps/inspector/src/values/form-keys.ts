@@ -77,7 +77,7 @@ export function newKey(form: FormState, field: FormField): Markup {
     form.focusLater([...place, key]);
   };
   const types = html`<select aria-label="Type of the new key">${[...blanks].map(([type, json]) => html`<option value=${json}>${type}</option>`)}</select>`;
-  const question = html`<form class="more" @submit=${add}>
+  const question = html`<form class="more" data-draft @submit=${add}>
     <input aria-label="Name of the new key" placeholder="Name" required pattern=".*\\S.*" autocomplete="off"
       autocapitalize="off" @input=${({ target }: Event) => (target as HTMLInputElement).setCustomValidity("")} />
     ${blank === undefined ? types : nothing}<button>Add</button>

@@ -8,7 +8,13 @@
  * unasked.
  */
 
-import { type JsonNode, type JsonPlace, treeOf, withValue } from "@copse/analysis/json-text";
+import {
+  entriesOf,
+  type JsonNode,
+  type JsonPlace,
+  treeOf,
+  withValue,
+} from "@copse/analysis/json-text";
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { parsed } from "../parts/kinds.ts";
@@ -17,10 +23,17 @@ import type { DraftViolation } from "./draft-check.ts";
 import { fieldStyles } from "./field-styles.ts";
 import "./flag-trial.ts";
 import { type FormState, idOf, typedIn } from "./form-field.ts";
-import { newFlag } from "./form-flags.ts";
+import { listedFlags, newFlag } from "./form-flags.ts";
 import { mayAddKey } from "./form-keys.ts";
 import { fieldOf, fieldsMax } from "./form-layout.ts";
 import { schemaLike, shapeOf, textIn } from "./shapes.ts";
+
+export interface FormDraft {
+  readonly text: string;
+  readonly place: JsonPlace;
+  /** For a number that became null: true if it is only unfinished. */
+  readonly isEmptied: boolean | undefined;
+}
 
 export class FormView extends PageElement implements FormState {
   static override properties = reactive(
@@ -73,8 +86,9 @@ export class FormView extends PageElement implements FormState {
     // A change of one field would replace the whole value.
     if (node === undefined && this.text !== "")
       return html`<p class="empty">This value is too large for a form. Change it in JSON.</p>`;
+    const ofFlags = node === undefined ? { type: "object" } : null;
     const shape = shapeOf(
-      this.schema ?? (this.hasFlags ? null : schemaLike(parsed(this.base))),
+      this.schema ?? (this.hasFlags ? ofFlags : schemaLike(parsed(this.base))),
       this.schema,
     );
     const title = textIn(shape, "title") ?? this.name;
@@ -88,7 +102,8 @@ export class FormView extends PageElement implements FormState {
       parent: null,
     };
     const fields = fieldOf(this, root);
-    const isList = this.hasFlags && node?.type === "object";
+    const isList = this.hasFlags && (node?.type ?? shape.type) === "object";
+    const flags = entriesOf(node);
     // The filter is outside of the fieldset, so that a reader can use it.
     return html`${
       isList
@@ -101,7 +116,12 @@ export class FormView extends PageElement implements FormState {
       ${fields}
       ${this.fields > fieldsMax ? html`<p class="rest">The first ${fieldsMax} fields are shown. JSON has all.</p>` : nothing}
     </fieldset>
-    ${isList ? html`<copse-flag-trial .text=${this.text} .filter=${this.filter}></copse-flag-trial>` : nothing}`;
+    ${
+      isList && flags.size > 0
+        ? html`<copse-flag-trial .text=${this.text} .isDraft=${this.text !== this.base}
+      .names=${listedFlags(this, [...flags.keys()], flags)}></copse-flag-trial>`
+        : nothing
+    }`;
   }
 
   /** The review may have appeared in front of the field that is being changed. */
@@ -125,8 +145,18 @@ export class FormView extends PageElement implements FormState {
     this.typing = null;
   }
 
-  set(place: JsonPlace, json: string | null): void {
-    this.emit("draft", withValue(this.text, place, json));
+  set(place: JsonPlace, json: string | null, isEmptied?: boolean): void {
+    const text = withValue(this.text, place, json);
+    this.emit("draft", { text, place, isEmptied } satisfies FormDraft);
+  }
+
+  /** Moves to a new flag, key or attribute that is typed but not added, and returns its text. */
+  showUnadded(): string | undefined {
+    const inputs = this.renderRoot.querySelectorAll<HTMLInputElement>("form input");
+    const input = [...inputs].find(({ value }) => value.trim() !== "");
+    input?.closest("details")?.setAttribute("open", "");
+    input?.focus();
+    return input?.value.trim();
   }
 
   focusLater(place: JsonPlace): void {

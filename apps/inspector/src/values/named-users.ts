@@ -49,11 +49,12 @@ export function namedUsers({ title, lists: given, typing, change }: NamedUsers):
           .value=${typing === key ? noChange : live(listOf(key).join("\n"))}
           @input=${(event: Event) => write(key, (event.target as HTMLTextAreaElement).value)}></textarea></label>`,
     )}
-    <form class="more" @submit=${add}>
+    <form class="more" data-draft @submit=${add}>
       <input aria-label="Attribute for ${title}" placeholder="attribute" required pattern=".*\\S.*" autocapitalize="off" />
       <input aria-label="Value of the attribute for ${title}" placeholder="value" required pattern=".*\\S.*" autocapitalize="off" />
       <button>Add attribute</button>
     </form>
+    <p class="empty unadded">This attribute counts only after you add it.</p>
     <p class="empty">These lists are not access control, and everyone who can read the flags can read the names.</p>
   </details>`;
 }

@@ -8,6 +8,12 @@ import { isFields, type JsonFields } from "../parts/kinds.ts";
 const depthMax = 8;
 const partsMax = 64;
 
+/** zod gives its types of numbers these bounds, which tell a person nothing. */
+const technicalBounds: ReadonlySet<number> = new Set([
+  ...[2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1, Number.MAX_SAFE_INTEGER],
+  ...[3.4028234663852886e38, Number.MAX_VALUE],
+]);
+
 export interface FormChoice {
   readonly json: string;
   readonly title: string;
@@ -72,10 +78,15 @@ export function schemaLike(value: unknown, depth = 0): JsonFields {
 
 export function numberIn({ keywords }: FieldShape, keyword: string): number | undefined {
   const given = keywords[keyword];
-  // zod gives every integer these bounds, which tell a person nothing.
   const isTechnical =
-    /^(minimum|maximum)$/.test(keyword) && Math.abs(Number(given)) === Number.MAX_SAFE_INTEGER;
+    /^(minimum|maximum)$/.test(keyword) && technicalBounds.has(Math.abs(Number(given)));
   return typeof given === "number" && !isTechnical ? given : undefined;
+}
+
+export function isNullable({ keywords }: FieldShape): boolean {
+  return [keywords, ...optionsOf(keywords)].some(
+    (part) => isFields(part) && [part["type"]].flat().includes("null"),
+  );
 }
 
 export function textIn({ keywords }: FieldShape, keyword: string): string | undefined {

@@ -69,17 +69,26 @@ export class AlertsView extends PageElement {
     const { offer } = login;
     const user = personOf(this.model.copse.identities.get()) ?? login.user;
     if (offer === null || (user === null && !login.isCutOff)) return nothing;
-    const invited = String(claimsOf(offer)?.["sub"] ?? "another user");
+    const { sub = "another user", roles } = claimsOf(offer) ?? {};
+    const invited = String(sub);
+    const role =
+      Array.isArray(roles) && roles.length > 0 ? `, with the role ${roles.join(" and ")}` : "";
+    const text =
+      user === null
+        ? `This link logs you in as ${invited} as soon as the hub has a majority.`
+        : user === invited
+          ? `This link replaces your login as ${user} with a new one${role}.`
+          : `This link logs you in as ${invited}, but you are logged in as ${user}.`;
     const decline = (): void => {
       login.offer = null;
       this.requestUpdate();
     };
     return notice(
       "warn",
-      html`<p>This link logs you in as ${invited}${user === null ? "" : `, but you are logged in as ${user}`}.</p>
+      html`<p>${text}</p>
         <div class="row">
           <button @click=${() => login.acceptOffer()}>Continue as ${invited}</button>
-          <button class="quiet" @click=${decline}>Keep my login</button>
+          <button class="quiet" @click=${decline}>${user === null ? "Ignore the link" : "Keep my login"}</button>
         </div>`,
     );
   }
@@ -108,8 +117,10 @@ export class AlertsView extends PageElement {
       );
     }
     // These two views show the health themselves.
-    if (levelOf(this.members) === "warn" && this.view !== "overview" && this.view !== "ensemble")
-      return notice("warn", healthOf(this.members));
+    const down = downOf(this.members);
+    const isAtRisk = levelOf(this.members) === "warn";
+    if ((isAtRisk || down !== "") && this.view !== "overview" && this.view !== "ensemble")
+      return notice("warn", isAtRisk ? healthOf(this.members, down) : down);
     if (!standing?.isRootOpen) return nothing;
     return notice(
       "warn",

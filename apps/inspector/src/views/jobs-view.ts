@@ -89,7 +89,10 @@ export class JobsView extends PageElement {
       state,
       model: { copse },
     } = this;
-    const page = await this.#list(this.#pager.filter, this.#pager.start ?? 0, rowsMax);
+    const page = await this.#pager.read(
+      (start = 0) => this.#list(this.#pager.filter, start, rowsMax),
+      ({ jobs }) => jobs.length === 0,
+    );
     const short = page.jobs.filter(({ bytes }) => bytes <= dataBytesMax);
     const read =
       short.length === 0

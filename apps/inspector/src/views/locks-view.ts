@@ -57,16 +57,34 @@ export class LocksView extends PageElement {
   readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<LockPage> = new Poll(this, async () => {
     const { copse } = this.model;
-    const { filter, start } = this.#pager;
-    // The first page has the longest waits, and the following pages have all queues by path.
-    const isFirst = filter === "" && start === undefined;
-    const [found, work] = await Promise.all([
-      isFirst ? findQueues(copse) : pageOfQueues(copse, filter.replace(/^\/?/, "/"), start),
+    const { filter } = this.#pager;
+    const load = async (start?: string): Promise<QueueRows & { readonly isFirst: boolean }> => {
+      // The first page has the longest waits, and the following pages have all queues by path.
+      const isFirst = filter === "" && start === undefined;
+      const rows = isFirst
+        ? findQueues(copse)
+        : pageOfQueues(copse, filter.replace(/^\/?/, "/"), start);
+      return { ...(await rows), isFirst };
+    };
+    const [{ isFirst, ...found }, work] = await Promise.all([
+      this.#pager.read(load, ({ queues }) => queues.length === 0),
       findWork(copse),
     ]);
     const next = !found.more ? undefined : isFirst ? "" : found.queues.at(-1)?.path;
     return { ...found, next, work, described: await describedHolders(copse, found.queues) };
   });
+
+  constructor() {
+    super();
+    // It also comes from the leases of a work queue.
+    this.addEventListener("breaking", (event) => void this.#onBreak(event as CustomEvent));
+  }
+
+  async #onBreak({ detail }: CustomEvent<Promise<string | null> | null>): Promise<void> {
+    this.find(".view")!.focus({ preventScroll: true });
+    const text = await detail;
+    this.feedback = text === null ? null : { text, tone: "good" };
+  }
 
   override willUpdate(changed: PropertyValues): void {
     if (changed.has("wanted") && this.wanted !== "") this.#opened.add(`${this.wanted}/`);
@@ -88,15 +106,15 @@ export class LocksView extends PageElement {
     );
     const isEmpty =
       total === 0 &&
-      [workQueues, schedules, owners, this.#reserved.value?.rows ?? []].every(
-        ({ length }) => length === 0,
+      [workQueues, schedules, owners, this.#reserved.value?.rows].every(
+        (rows) => rows?.length === 0,
       );
     const hasFilter = total > unfilteredMax || this.#pager.filter !== "";
     const workCard = (queue: (typeof workQueues)[number]): TemplateResult => {
       const key = `${queue.path}/`;
       return queueCard(queue, this.#opened.has(key), () => this.#open(key));
     };
-    return html`${
+    return html`${this.feedbackNotice}${
       isEmpty
         ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse --url ${this.model.hubUrl} lock /locks/demo -- sleep 60</code></p>`
         : nothing
@@ -155,7 +173,7 @@ export class LocksView extends PageElement {
         ${isElection ? nothing : html`<td class=${isLong ? "long" : ""} data-label="Longest wait">${waitMs === 0 ? "–" : spanOf(waitMs)}</td>`}
         <td class="action"><button aria-expanded=${isOpen} @click=${() => this.#open(path)}>Queue</button></td>
       </tr>
-      ${isOpen ? html`<tr><td class="queue" colspan=${columns}><copse-queue .queue=${queue} @breaking=${() => this.find(".view")!.focus({ preventScroll: true })}></copse-queue></td></tr>` : nothing}`;
+      ${isOpen ? html`<tr><td class="queue" colspan=${columns}><copse-queue .queue=${queue}></copse-queue></td></tr>` : nothing}`;
   }
 
   #open(path: string): void {

@@ -6,6 +6,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import { describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
+import { onlyFirstClick } from "../parts/clicks.ts";
 import { znodeLink } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
@@ -137,14 +138,18 @@ export class QueueView extends PageElement {
 
   #confirmation(place: QueuePlace): TemplateResult {
     const thing = isJob(place) ? "job" : "lock";
-    return html`<div class="confirm">
+    const submit = (event: SubmitEvent): void => {
+      event.preventDefault();
+      void this.#break(place);
+    };
+    return html`<form class="confirm" data-draft @submit=${submit}>
       ${notice("warn", `${clientOf(place)} may still be working. It is notified, but the next holder can start before it has stopped.`)}
       <label>Why<input name="why" maxlength="1000" autocomplete="off" placeholder=${defaultWhyOf(place)} /></label>
       <div class="row">
-        <button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && this.#break(place)}>Take the ${thing} from ${clientOf(place)}</button>
-        <button class="cancel" @click=${() => this.#ask(null)}>Cancel</button>
+        <button class="danger" ?disabled=${this.isOff} @click=${onlyFirstClick}>Take the ${thing} from ${clientOf(place)}</button>
+        <button type="button" class="cancel" @click=${() => this.#ask(null)}>Cancel</button>
       </div>
-    </div>`;
+    </form>`;
   }
 
   /** The pressed button is replaced, so the harmless one of the new buttons takes its focus. */

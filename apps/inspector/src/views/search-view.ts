@@ -2,7 +2,7 @@
 
 import { searchValues, type ValueMatch } from "@copse/analysis/diagnosis";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
-import { findNames, includesText } from "../model/finding.ts";
+import { findPaths, includesText } from "../model/finding.ts";
 import { findLandmarks } from "../model/landmarks.ts";
 import { znodeHash } from "../model/route.ts";
 import { spelledOut } from "../parts/names.ts";
@@ -12,6 +12,8 @@ import { sentence } from "../parts/sentence.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 
 const shownMax = 1_000;
+/** The hub’s limit (SPEC.md, I6). */
+const textUnitsMax = 256;
 
 type SearchState =
   | { readonly kind: "idle" }
@@ -69,6 +71,8 @@ export class SearchView extends PageElement {
 
   override render(): TemplateResult {
     const hasNames = this.#paths.length > 0;
+    if (this.text.length > textUnitsMax)
+      return html`<div class="view"><h2>Search</h2>${notice("bad", `Search for at most ${textUnitsMax} characters.`)}</div>`;
     return html`<div class="view" @keydown=${this.#key}>
       <div class="row apart"><h2>Search</h2>${this.#button()}</div>
       ${this.#flags.length === 0 ? nothing : html`<h3>Flags</h3><ul aria-label="Flags">${this.#flags}</ul>`}
@@ -95,13 +99,13 @@ export class SearchView extends PageElement {
 
   #names(): TemplateResult {
     const { text } = this;
-    // No name contains a slash.
-    if (text.startsWith("/"))
-      return html`<p><a href=${znodeHash(text)}>Open ${text} as a path</a></p>`;
+    const opener = text.startsWith("/")
+      ? html`<p><a href=${znodeHash(text)}>Open ${text} as a path</a></p>`
+      : nothing;
     const rows = this.#paths.map((path) => html`<li>${this.#link(path)}</li>`);
     return html`${text === "" ? nothing : html`<h3>Names</h3>`}
       ${this.#summary(this.state, rows.length, this.looked, "path")}
-      ${rows.length === 0 ? nothing : html`<ul aria-label="Found">${rows}</ul>`}`;
+      ${rows.length === 0 ? nothing : html`<ul aria-label="Found">${rows}</ul>`}${opener}`;
   }
 
   #matches(): TemplateResult {
@@ -150,7 +154,7 @@ export class SearchView extends PageElement {
 
   #link(path: string): TemplateResult {
     const shown = spelledOut(path);
-    return html`<a href=${znodeHash(path)}>${this.#marked(shown, shown.lastIndexOf("/") + 1)}</a>`;
+    return html`<a href=${znodeHash(path)}>${this.#marked(shown, this.text.includes("/") ? 0 : shown.lastIndexOf("/") + 1)}</a>`;
   }
 
   #marked(text: string, from: number): TemplateResult | string {
@@ -163,6 +167,7 @@ export class SearchView extends PageElement {
 
   begin(): void {
     this.#run?.abort();
+    if (this.text.length > textUnitsMax) return;
     this.#run = new AbortController();
     this.#paths = [];
     this.looked = 0;
@@ -210,7 +215,7 @@ export class SearchView extends PageElement {
             ),
         )
         .slice(0, shownMax);
-      for await (const page of findNames(this.model, contains)) {
+      for await (const page of findPaths(this.model, contains)) {
         if (signal.aborted) return;
         this.#paths.push(...page.paths.slice(0, shownMax - this.#paths.length));
         this.looked += page.looked;

@@ -25,7 +25,7 @@ import { icon } from "../parts/icons.ts";
 import { isFields, parsed, textIn } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
 import { compareNaturally } from "../parts/natural-order.ts";
-import { waiting } from "../parts/notice.ts";
+import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
@@ -65,13 +65,17 @@ export class ServicesView extends PageElement {
         th:nth-child(2):not(:last-of-type) { width: 31%; }
         .action { width: 7.5rem; }
         .action button { width: 100%; white-space: normal; }
+        .label { display: none; }
       }
+      td.confirm { text-align: end; }
     `,
   ];
 
   /** The service and address whose drain waits for a confirmation. */
   asked: string | null = null;
   #znodes: ReadonlyMap<string, LiveZnode> | null = null;
+  /** The rules show this user nothing below /services. */
+  #isHidden = false;
   #services: readonly ServiceRows[] | null = null;
   /** The place of each service at the last render. */
   #order: ReadonlyMap<string, number> = new Map();
@@ -102,7 +106,8 @@ export class ServicesView extends PageElement {
       servicesRoot,
       { scope: "tree" },
       {
-        state: (znodes) => {
+        state: (znodes, _zxid, isHidden) => {
+          this.#isHidden = isHidden === true;
           this.#znodes = znodes;
           changes();
         },
@@ -133,8 +138,17 @@ export class ServicesView extends PageElement {
   }
 
   #list(all: readonly ServiceRows[]): Markup {
-    const { filter, start = 0 } = this.#pager;
-    const wanted = all.filter(({ path }) => includesText(nameOf(path), filter));
+    const root = this.#znodes?.get(servicesRoot);
+    if (all.length === 0 && (this.#isHidden || (root?.stat.numChildren ?? 0) > 0))
+      return notice(
+        "note",
+        this.model.copse.identities.get().length === 0
+          ? "Log in to see the services."
+          : "Your identity may not read the services.",
+      );
+    const wanted = all.filter(({ path }) => includesText(nameOf(path), this.#pager.filter));
+    this.#pager.keepWithin(wanted.length);
+    const { start = 0 } = this.#pager;
     const page = wanted.slice(start, start + servicesMax);
     const hasNew = page.some(({ path }) => !this.#shown.includes(path));
     this.#shown = page.map(({ path }) => path);
@@ -170,7 +184,7 @@ export class ServicesView extends PageElement {
     const body = repeat(
       rows,
       ({ address, entry }) => `${entry?.instance.id}/${address}`,
-      ({ address, entry }, row) =>
+      ({ address, entry }, row) => [
         this.#row(
           address,
           entry,
@@ -178,6 +192,8 @@ export class ServicesView extends PageElement {
             isUsed[at] ? html`<td class=${optionalStyles[at]!}>${cell || nothing}</td>` : nothing,
           ),
         ),
+        this.#confirmation(service, address, heads.length),
+      ],
     );
     const others = foreign.map(
       (one) => html`<tr><td class="words mono">${znodeLink(one.path, one.address)}</td>
@@ -196,7 +212,7 @@ export class ServicesView extends PageElement {
       instance?.meta &&
       fieldTextsOf(this.#znodes?.get(`${service.path}/${instance.id}`)?.data ?? "")?.get("meta");
     return [
-      instance?.zone,
+      instance?.zone && html`<span class="label">zone </span>${instance.zone}`,
       meta && meta !== "{}" && meta.slice(0, cellUnitsMax),
       stat?.ephemeralOwner && sessionLink(this.model, stat.ephemeralOwner),
       this.#drainable.value?.get(service.path) && this.#buttons(service, address),
@@ -211,24 +227,35 @@ export class ServicesView extends PageElement {
       ${cells}</tr>`;
   }
 
-  #buttons({ path, drained, entries, healthy }: ServiceRows, address: string): Markup {
-    const isDrained = drained.has(address);
-    const verb = isDrained ? "Undrain" : "Drain";
-    const key = `${path}/${address}`;
-    const isLast =
-      healthy > 0 && entries.every((one) => one.state !== "healthy" || one.address === address);
-    const turn = (): unknown => {
-      this.asked = null;
-      return this.attempt(() => setDrained(this.model.copse, path, address, !isDrained));
-    };
-    const isAsked = isLast && this.asked === key;
+  #buttons(service: ServiceRows, address: string): Markup {
+    const verb = service.drained.has(address) ? "Undrain" : "Drain";
+    const isAsked = this.#isAsked(service, address);
     // A second click or Enter on the same button cancels.
-    const press = isLast
-      ? (): unknown => (this.asked = isAsked ? null : key)
-      : ({ detail }: MouseEvent): unknown => detail < 2 && turn();
-    return html`<button aria-label=${isAsked ? nothing : `${verb} ${address}`} ?disabled=${this.isOff} @click=${press}>${isAsked ? "Cancel" : verb}</button>
-      ${isAsked ? html`<button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && turn()}>Drain the last healthy instance</button>` : nothing}`;
+    const press = isLastHealthy(service, address)
+      ? (): unknown => (this.asked = isAsked ? null : `${service.path}/${address}`)
+      : ({ detail }: MouseEvent): unknown => detail < 2 && this.#turn(service, address);
+    return html`<button aria-label=${isAsked ? nothing : `${verb} ${address}`} ?disabled=${this.isOff} @click=${press}>${isAsked ? "Cancel" : verb}</button>`;
   }
+
+  /** In a row of its own, because the column of the buttons is narrow. */
+  #confirmation(service: ServiceRows, address: string, columns: number): Markup {
+    if (!this.#isAsked(service, address)) return nothing;
+    return html`<tr><td class="confirm" colspan=${columns}><button class="danger" ?disabled=${this.isOff}
+      @click=${({ detail }: MouseEvent) => detail < 2 && this.#turn(service, address)}>Drain the last healthy instance</button></td></tr>`;
+  }
+
+  #isAsked(service: ServiceRows, address: string): boolean {
+    return this.asked === `${service.path}/${address}` && isLastHealthy(service, address);
+  }
+
+  #turn({ path, drained }: ServiceRows, address: string): Promise<boolean> {
+    this.asked = null;
+    return this.attempt(() => setDrained(this.model.copse, path, address, !drained.has(address)));
+  }
+}
+
+function isLastHealthy({ entries, healthy }: ServiceRows, address: string): boolean {
+  return healthy > 0 && entries.every((one) => one.state !== "healthy" || one.address === address);
 }
 
 function servicesIn(znodes: ReadonlyMap<string, LiveZnode>): readonly ServiceRows[] {

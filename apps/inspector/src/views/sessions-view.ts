@@ -46,7 +46,11 @@ export class SessionsView extends PageElement {
   readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<SessionRows> = new Poll(
     this,
-    () => findSessions(this.model.copse, this.#pager.start ?? null),
+    () =>
+      this.#pager.read(
+        (start) => findSessions(this.model.copse, start ?? null),
+        ({ sessions }) => sessions.length === 0,
+      ),
     pauseMs,
   );
 

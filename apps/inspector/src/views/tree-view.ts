@@ -8,6 +8,7 @@
 
 import { joinPath, parentOf } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
+import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import { busyRate } from "../model/change-log.ts";
 import { before } from "../model/child-rows.ts";
@@ -138,7 +139,7 @@ export class TreeView extends PageElement {
         placeholder="Filter names"
         spellcheck="false"
         autocomplete="off"
-        .value=${model.filter}
+        .value=${live(model.filter)}
         @input=${(event: InputEvent) => (model.filter = (event.target as HTMLInputElement).value)}
       />
       <button aria-pressed=${model.isPaused}

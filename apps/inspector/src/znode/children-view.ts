@@ -4,7 +4,7 @@
  */
 
 import { fieldTextsOf } from "@copse/analysis/json-text";
-import { joinPath } from "@copse/client/path";
+import { joinPath, nameOf, parentOf } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { ChildSelection } from "../dialogs/delete-dialog.ts";
@@ -105,6 +105,7 @@ export class ChildrenView extends PageElement {
 
   #order: ChildOrder = { by: "name", isDescending: false };
   #source: ChildTable | undefined;
+  #unlisten = (): void => {};
   readonly #selection = new RowSelection(() => this.requestUpdate());
   readonly #pager: Pager<ChildCursor> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<ChildrenPage> = new Poll(this, () => this.#fetchRows(), pauseMs);
@@ -112,15 +113,39 @@ export class ChildrenView extends PageElement {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#order = orders.get(this.path) ?? this.#order;
+    this.#unlisten = this.model.changes.listen(({ kind, path }) => {
+      if (kind === "resync") return this.#source?.touch(null);
+      if (path === "/" || parentOf(path) !== this.path) return;
+      this.#source?.touch(nameOf(path));
+      if (kind === "deleted") this.#selection.names.delete(nameOf(path));
+    });
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#unlisten();
   }
 
   override updated(): void {
     if (this.#poll.value?.queue) this.emit("queue");
   }
 
-  #fetchRows(): Promise<ChildrenPage> {
+  async #fetchRows(): Promise<ChildrenPage> {
     this.#source ??= new ChildTable(this.model.copse, this.path);
-    return this.#source.read(this.#order, this.#pager.filter, this.#pager.start);
+    const [source, { filter }] = [this.#source, this.#pager];
+    const page = await this.#pager.read(
+      (start) => source.read(this.#order, filter, start),
+      ({ children }) => children.length === 0,
+    );
+    // The watch misses deletions while it rests.
+    if (page.sorted !== null && filter === "" && this.#selection.names.size > 0) {
+      const names = new Set(page.sorted.names);
+      this.#selection.set(
+        [...this.#selection.names].filter((name) => !names.has(name)),
+        false,
+      );
+    }
+    return page;
   }
 
   override render(): TemplateResult {
@@ -140,7 +165,8 @@ export class ChildrenView extends PageElement {
     return html`<div class="row apart"><h3>Children</h3>${hasFilter ? this.#pager.field("Filter children by name") : nothing}</div>
       ${sorted === null ? html`<p class="empty">This folder is too large to sort: it has over ${numberOf(sortedMax)} children. Names are listed character by character, so 10 precedes 2.</p>` : nothing}
       ${sorted?.unread ? html`<p class="empty">Not sorted, and listed last: ${countOf(sorted.unread, "value")} (over 1 KiB, binary or not readable).</p>` : nothing}
-      ${children.length === 0 ? html`<p class="empty">No children to show.</p>` : html`<div @keydown=${this.#key}>${this.#table(page)}</div>`}
+      ${page.isBehind ? html`<p class="empty">The folder changes faster than it is sorted, so new children may be missing for up to a minute.</p>` : nothing}
+      ${children.length === 0 ? html`<p class="empty">${total > 0 && this.#pager.filter === "" ? "Your identity may not see these children." : "No children to show."}</p>` : html`<div @keydown=${this.#key}>${this.#table(page)}</div>`}
       ${this.#pager.buttons(next)}${this.#selectionBar(page)}`;
   }
 

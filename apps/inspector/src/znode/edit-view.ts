@@ -8,7 +8,8 @@
  */
 
 import { jsonFault, looksLikeJson } from "@copse/analysis/kinds";
-import { type Copse, isCopseError, type LiveZnode } from "@copse/client";
+import { markerLinesOf } from "@copse/analysis/line-merge";
+import { isCopseError, type LiveZnode } from "@copse/client";
 import { nameOf } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
 import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
@@ -17,7 +18,7 @@ import { onlyFirstClick } from "../parts/clicks.ts";
 import { binaryOf, isOnOneLine } from "../parts/data-forms.ts";
 import { formStyles } from "../parts/form-styles.ts";
 import { hubName } from "../parts/hub-name.ts";
-import { hasFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
+import { holdsFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
@@ -27,6 +28,8 @@ import { audienceOf, outsidersOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
 import { flagWarnings } from "@copse/analysis/flag-words";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
+import type { FormDraft, FormView } from "../values/form-view.ts";
+import { kindOfPlace, markerIn, unfinishedField } from "../values/unfinished.ts";
 import { editStyles } from "./edit-styles.ts";
 
 export class EditView extends PageElement {
@@ -45,6 +48,8 @@ export class EditView extends PageElement {
   #isLoading = false;
   /** Invalid JSON that a second save accepts. */
   #warnedText: string | null = null;
+  /** Outlasts a draft that passes through the saved value. */
+  #why = "";
 
   /** On the window, because Safari gives a clicked switch no focus. */
   readonly #onKey = (event: KeyboardEvent): void => {
@@ -89,8 +94,11 @@ export class EditView extends PageElement {
 
   get #violation(): DraftViolation | null {
     const { check } = this;
-    const text = this.#edit?.text;
-    if (check === null || text === undefined) return null;
+    const edit = this.#edit;
+    if (edit === undefined) return null;
+    const unfinished = this.isForm ? unfinishedField(edit, holdsFlags(this.znode!)) : null;
+    if (unfinished !== null || check === null) return unfinished;
+    const { text } = edit;
     if (this.#verdict?.text !== text || this.#verdict.check !== check)
       this.#verdict = { text, check, violation: check(text) };
     return this.#verdict.violation;
@@ -111,7 +119,7 @@ export class EditView extends PageElement {
     const base = edit?.base ?? editable(znode);
     const isLocked = this.#whyLocked !== null || edit?.isSaving === true;
     return html`<copse-form .text=${edit?.text ?? base} .base=${base} .name=${nameOf(this.path)} .schema=${this.#schema}
-      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .violation=${this.#violation}
+      .hasFlags=${holdsFlags(znode)} .violation=${this.#violation}
         .isLocked=${isLocked} .filter=${this.filter} @draft=${this.#onDraft}></copse-form>`;
   }
 
@@ -140,9 +148,13 @@ export class EditView extends PageElement {
   }
 
   /** A form that is back at its start has no draft, so it follows the hub again. */
-  #onDraft({ detail: text }: CustomEvent<string>): void {
-    const edit = this.#edit ?? editOf(this.znode!);
-    edit.text = text;
+  #onDraft({ detail: { text, place, isEmptied } }: CustomEvent<FormDraft>): void {
+    const edit = this.#edit ?? { ...editOf(this.znode!), why: this.#why };
+    const emptied = new Set(edit.emptied);
+    if (isEmptied) emptied.add(kindOfPlace(place));
+    else if (isEmptied === false) emptied.delete(kindOfPlace(place));
+    Object.assign(edit, { text, emptied });
+    this.#why = edit.why;
     edit.problem = null;
     this.model.setEdit(this.path, text === edit.base ? null : edit);
     this.emit("begun");
@@ -205,14 +217,17 @@ export class EditView extends PageElement {
       Object.assign(edit, editOf(theirs), { text: edit.text, isHex: edit.isHex, why: edit.why });
       void this.#save(edit);
     };
-    const giveWay = (): void => this.model.setEdit(edit.path, this.isForm ? null : editOf(theirs));
+    const giveWay = (): void => {
+      this.#why = "";
+      this.model.setEdit(edit.path, this.isForm ? null : editOf(theirs));
+    };
     return html`<button class="primary">Merge both</button>
       <button type="button" ?disabled=${this.#isBlocked(edit)} @click=${overwrite}>Save mine over theirs</button>
       <button type="button" @click=${giveWay}>Use theirs</button>`;
   }
 
   #isBlocked(edit: Edit): boolean {
-    return edit.isSaving || this.isOff || this.#violation !== null;
+    return edit.isSaving || this.isOff || this.#violation !== null || markerIn(edit) !== null;
   }
 
   #warning({ problem }: Edit, theirs: LiveZnode | null): Markup {
@@ -226,6 +241,9 @@ export class EditView extends PageElement {
   }
 
   #fault(edit: Edit): Markup {
+    const marker = markerIn(edit);
+    if (marker !== null)
+      return notice("bad", `This can't be saved. Line ${marker} still marks a conflict.`);
     const violation = this.#violation;
     if (violation !== null) {
       const line = this.isForm
@@ -294,6 +312,11 @@ export class EditView extends PageElement {
     const { znode } = this;
     if (this.#isBlocked(edit) || znode === null) return;
     this.requestUpdate();
+    const unadded = this.find<FormView>("copse-form")?.showUnadded?.();
+    if (unadded) {
+      edit.problem = `Not saved: “${unadded}” is typed, but not added. Add it, or clear its field.`;
+      return;
+    }
     const fault = this.#isJson(edit) && jsonFault(edit.base) === null ? jsonFault(edit.text) : null;
     if (fault !== null && this.#warnedText !== edit.text) {
       this.#warnedText = edit.text;
@@ -321,7 +344,7 @@ export class EditView extends PageElement {
         guard: { path, czxid },
         ...why,
       });
-      this.#end(edit, { path, stat, replaced: znode.bytes ?? znode.data });
+      this.#end(edit, { path, stat, replaced: znode.bytes ?? znode.data, written: data });
     } catch (error) {
       edit.isSaving = false;
       edit.problem = isCopseError(error, "BAD_VERSION")
@@ -340,30 +363,21 @@ export class EditView extends PageElement {
       const problem = hasConflict
         ? "Both of you changed the same lines: they are marked in the text. Decide, then save."
         : null;
+      if (hasConflict) {
+        const [was, mine, other] = [edit.base, edit.text, editable(theirs)].map(
+          (side) => markerLinesOf(side, true).length,
+        );
+        edit.ownMarkers ??= Math.max(mine!, other!, mine! + other! - was!);
+      }
       Object.assign(edit, editOf(theirs), { text, problem, why: edit.why });
     }
     if (this.#edit === edit) this.model.setEdit(edit.path, edit);
   }
 
   #end(edit: Edit, saved: SavedEdit | null): void {
+    this.#why = "";
     this.emit("ended", saved);
     if (this.model.edits.get(edit.path) === edit) this.model.setEdit(edit.path, null);
-  }
-}
-
-/** Needs no history. It names the saved version, so it can't undo anything else. */
-export async function undoSave(copse: Copse, { path, stat, replaced }: SavedEdit): Promise<string> {
-  const { version, czxid } = stat;
-  try {
-    await copse.set(path, replaced, {
-      version,
-      guard: { path, czxid },
-      why: `undid version ${version}`,
-    });
-    return "The change was undone.";
-  } catch (error) {
-    if (!isCopseError(error, "BAD_VERSION") && !isCopseError(error, "GUARD_FAILED")) throw error;
-    throw "Not undone: another client has changed the znode since. See its history.";
   }
 }
 

@@ -1,8 +1,11 @@
 /** A subtree as it was at a chosen time. */
 
-import { asOf, type PastZnode } from "@copse/client/history";
+import { endOfSecond, isFuture, reachOf } from "@copse/analysis/moments";
+import { isCopseError } from "@copse/client";
+import { asOf, history, type PastZnode } from "@copse/client/history";
 import { nameOf } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
+import { isHistoryOn } from "../changes/history-policy.ts";
 import { lineOf } from "../model/values.ts";
 import { pretty } from "../parts/data-forms.ts";
 import { notice, waiting } from "../parts/notice.ts";
@@ -113,7 +116,18 @@ export class PastView extends PageElement {
     const count = await model.copse.count(path, { signal });
     if (count > readMax)
       throw `There are ${numberOf(count)} znodes below ${path}. Look back at a part with at most ${numberOf(readMax)}.`;
-    return asOf(model.copse, path, at, { scope: "tree", signal });
+    const { copse } = model;
+    const { time, policy } = await history(copse, path, { scope: "tree", limit: 1, data: false });
+    if (isFuture(at, time)) throw "This time is in the future.";
+    if (!(await isHistoryOn(copse, policy)))
+      throw `No history is kept for ${path}. An admin can turn it on under Versions.`;
+    return asOf(copse, path, endOfSecond(at), { scope: "tree", signal }).catch(
+      async (error: unknown) => {
+        if (!isCopseError(error, "NO_HISTORY")) throw error;
+        const reach = await reachOf(copse, path, at, time);
+        throw `The history does not reach back that far. It begins at ${timeOf(+reach)}.`;
+      },
+    );
   }
 }
 

@@ -1,11 +1,18 @@
 /** The permissions for a znode. */
 
 import type { Explanation, Permission } from "@copse/client";
+import { ownIssuer } from "@copse/protocol/layouts";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { claimsThatGrant, withIssuer } from "../model/access.ts";
 import { formStyles } from "../parts/form-styles.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
 import { table, tableStyles } from "../parts/table.ts";
+
+interface AccessAnswer extends Explanation {
+  /** For a refused token whose claims were not named: the claims with which it is allowed. */
+  readonly claims?: readonly string[];
+}
 
 export class WhoView extends PageElement {
   static override properties = reactive("path", "who", "answers");
@@ -29,7 +36,7 @@ export class WhoView extends PageElement {
   ];
 
   declare path: string;
-  answers: readonly (readonly [Permission, Explanation])[] | null = null;
+  answers: readonly (readonly [Permission, AccessAnswer])[] | null = null;
   /** Identities, separated by commas; "" for the user. */
   who = "";
 
@@ -45,16 +52,19 @@ export class WhoView extends PageElement {
       </form>`;
     return html`${this.model.standing?.isAdmin ? form : nothing}
       ${this.feedbackNotice}
+      ${this.answers?.some(([, { claims }]) => claims) ? html`<p class="empty">Which role has this token? Add it after a comma, such as <code>claim ${ownIssuer}:role=editor</code>.</p>` : nothing}
       ${this.answers === null ? nothing : this.#table(this.answers)}`;
   }
 
-  #table(answers: readonly (readonly [Permission, Explanation])[]): TemplateResult {
+  #table(answers: readonly (readonly [Permission, AccessAnswer])[]): TemplateResult {
     return table(
       "Permissions",
       ["Permission", "Allowed", "Because"],
-      answers.map(
-        ([permission, { allowed, because, rules = [] }]) =>
-          html`<tr>
+      answers.map(([permission, { allowed, because, rules = [], claims }]) =>
+        claims !== undefined
+          ? html`<tr><td>${permission}</td><td class="words">depends on the role</td>
+              <td class="words">${claims.length === 0 ? "only if it is an admin’s token" : `yes with ${claims.join(" or ")}`}</td></tr>`
+          : html`<tr>
                 <td>${permission}</td>
                 <td class=${allowed ? "" : "no"}>${allowed ? "yes" : "no"}</td>
                 <td class="words">${because}${
@@ -76,12 +86,17 @@ export class WhoView extends PageElement {
     const path = this.path;
     // The subject of a certificate has commas too, each before a name with "=".
     const as = who.split(/(?<!\\),(?![\w.]+=)/).flatMap((one) => one.trim() || []);
-    const options = as.length === 0 ? {} : { as };
+    const options = as.length === 0 ? {} : { as: as.flatMap(withIssuer) };
+    const { copse } = this.model;
     try {
-      const requests = permissions.map(
-        async (permission) =>
-          [permission, await this.model.copse.explain(path, permission, options)] as const,
-      );
+      const bare = as.find((one) => !/[ :]/.test(one));
+      if (bare !== undefined)
+        throw `Write a name with its kind of login, such as “token ${ownIssuer}:${bare}”.`;
+      const requests = permissions.map(async (permission): Promise<[Permission, AccessAnswer]> => {
+        const answer = await copse.explain(path, permission, options);
+        const claims = answer.allowed ? null : await claimsThatGrant(copse, path, permission, as);
+        return [permission, claims === null ? answer : { ...answer, claims }];
+      });
       const answers = await Promise.all(requests);
       if (path !== this.path) return;
       [this.answers, this.feedback] = [answers, null];

@@ -9,7 +9,7 @@ import { type TabName, viewHash, znodeHash } from "../model/route.ts";
 import { coloured } from "../parts/colours.ts";
 import { binaryOf, hexOf, integerOf, pretty } from "../parts/data-forms.ts";
 import { icon } from "../parts/icons.ts";
-import { hasFlags, isCronState, isFields, isSettings, parsed } from "../parts/kinds.ts";
+import { holdsFlags, isCronState, isFields, isSettings, parsed } from "../parts/kinds.ts";
 import { menu } from "../parts/menu.ts";
 import { sessionLink, spelledOut, znodeLink } from "../parts/names.ts";
 import { notice, waiting } from "../parts/notice.ts";
@@ -286,10 +286,11 @@ export class ZnodeView extends PageElement {
   }
 
   /** By a schema, or for flags. */
-  #hasOwnForm({ path, data }: LiveZnode): boolean {
+  #hasOwnForm(znode: LiveZnode): boolean {
+    const { path, data } = znode;
     const schema = this.model.policies.schemaOf(path);
     const value = parsed(data);
-    return (isFields(schema) && (value !== undefined || data === null)) || hasFlags(path, value);
+    return (isFields(schema) && (value !== undefined || data === null)) || holdsFlags(znode);
   }
 
   /** A draft that is not JSON can only be repaired as text. */
@@ -377,7 +378,8 @@ export class ZnodeView extends PageElement {
     await this.report(
       saved && {
         text: `Saved as version ${saved.stat.version}.`,
-        undo: async () => (await import("./edit-view.ts")).undoSave(this.model.copse, saved),
+        undo: async () =>
+          (await import("../changes/saved-undo.ts")).undoSave(this.model.copse, saved),
       },
     );
   }

@@ -381,10 +381,16 @@ export class HistoryStore {
     if (!isTree) return Math.max(coverage.completeAt(path, false), this.#droppedOf(path));
     // An excluded subtree has no changes that could be missing.
     const within = this.coverages(path).filter(({ policy }) => policy.versions > 0);
-    return [coverage, ...within].reduce(
+    let complete = within.reduce(
       (zxid, one) => Math.max(zxid, one.completeAt(path, true), one.trimmed),
-      0,
+      coverage.completeAt(path, true),
     );
+    if (coverage.path === path) return Math.max(complete, coverage.trimmed);
+    // A policy above the path may have dropped only changes of other znodes.
+    if (coverage.trimmed > complete)
+      for (const znode of this.#znodes.values())
+        if (isWithin(znode.path, path)) complete = Math.max(complete, znode.changes[0]!.previous);
+    return complete;
   }
 
   firstAfter(moment: Moment): HistoryTxn | undefined {

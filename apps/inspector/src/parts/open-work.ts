@@ -1,0 +1,10 @@
+/** Finds what the user would lose if the page were replaced: a dialog, or text not yet submitted. */
+
+export function hasOpenWork(root: ParentNode): boolean {
+  if (root.querySelector("dialog[open]") !== null) return true;
+  const fields = root.querySelectorAll<HTMLInputElement>("form[data-draft] :is(input, textarea)");
+  return (
+    [...fields].some(({ type, value }) => type !== "checkbox" && value !== "") ||
+    [...root.querySelectorAll("*")].some(({ shadowRoot }) => shadowRoot && hasOpenWork(shadowRoot))
+  );
+}

@@ -1,0 +1,79 @@
+/**
+ * Export and import of a subtree, for the command and the inspector. A copy is one after the other.
+ *
+ * Invariant: unless the caller leaves them out, each znode that is written gets its ACL, its default
+ * ACL and its sequence counter.
+ */
+import { type Copse, CopseError } from "@copse/client";
+import { inBatches, patiently } from "@copse/client/internal";
+import { absolutePath } from "@copse/client/path";
+import {
+  type CarriedZnode,
+  carrySubtree,
+  raiseCounter,
+  type SubtreeContents,
+  type WriteSubtreeOptions,
+  type Written,
+  withAcls,
+  writeSubtree,
+} from "@copse/client/subtree";
+import { isSalted, type SubtreeText } from "@copse/client/subtree-text";
+
+/** @throws CopseError NO_NODE; NO_AUTH with the path that may not be read whole */
+export async function readExport(
+  copse: Copse,
+  path: string,
+  {
+    ephemerals = false,
+    acls = true,
+  }: { readonly ephemerals?: boolean; readonly acls?: boolean } = {},
+): Promise<SubtreeContents> {
+  const carried = await carrySubtree(copse, path, { ephemerals });
+  return acls ? { ...carried, znodes: await withAcls(copse, path, carried.znodes) } : carried;
+}
+
+export async function saltOf(copse: Copse): Promise<string> {
+  return (await patiently(() => copse.ensemble())).salt ?? "";
+}
+
+/** @throws CopseError INVALID_ACL */
+export async function refuseForeignPasswords(
+  copse: Copse,
+  { znodes, salt }: SubtreeText,
+): Promise<void> {
+  const salted = znodes.find(({ kind, defaultAcl }) =>
+    [...(kind?.acl ?? []), ...(defaultAcl ?? [])].some(isSalted),
+  );
+  if (salted === undefined || salt === null || [salt, ""].includes(await saltOf(copse))) return;
+  throw new CopseError(
+    "INVALID_ACL",
+    "its ACL names a password of another cluster, which no client could prove here; pass --no-acls to copse import, and set the ACLs again",
+    { path: salted.path },
+  );
+}
+
+/** Only an admin may give a counter its number. Others have to use up the numbers before it. */
+export async function maySetCounters(copse: Copse): Promise<boolean> {
+  return (await copse.standing()).isAdmin;
+}
+
+/** @throws CopseError */
+export async function writeImport(
+  copse: Copse,
+  top: string,
+  znodes: readonly CarriedZnode[],
+  { counters = true, ...options }: Omit<WriteSubtreeOptions, "overwritesAcls">,
+): Promise<Written> {
+  const counted = znodes.filter(({ counter = 0, isEphemeral }) => counter > 0 && !isEphemeral);
+  const isDirect = counters && counted.length > 0 && (await maySetCounters(copse));
+  const terms = { ...options, overwritesAcls: true, counters: isDirect };
+  const totals = await writeSubtree(copse, top, znodes, terms);
+  // A folder that was skipped may have got children with higher numbers than its own.
+  if (counters && (!isDirect || totals.skipped > 0))
+    await inBatches(
+      counted,
+      ({ path, counter }) => raiseCounter(copse, absolutePath(top, path), counter!, options.signal),
+      options.signal,
+    );
+  return totals;
+}
