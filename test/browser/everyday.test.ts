@@ -139,22 +139,6 @@ it("names the subscribers before a move or a delete", async () => {
   await reader.cut();
 });
 
-it.each([
-  [null, "new"],
-  ["old", "old"],
-])("imports by default into a folder with the data %s", async (before, after) => {
-  const { path } = await copse.create(`/import-${before}`, before);
-  await go(`#/n${path}`);
-  await page.getByRole("heading", { name: path.slice(1) }).waitFor();
-  await choose("Import");
-  const buffer = Buffer.from('{"path":".","data":"new"}\n{"path":"a"}\n');
-  await page.getByLabel("File").setInputFiles({ name: "a.ndjson", mimeType: "text/plain", buffer });
-  await press("Dry run");
-  await press("Import");
-  await press("Close");
-  expect(await copse.get(path)).toMatchObject({ data: after, stat: { numChildren: 1 } });
-});
-
 it.each([200, 900])("keeps the place in a draining queue of %i", async (length) => {
   const { path: top } = await copse.create(`/queue-${length}`);
   const paths = Array.from({ length }, (_, at) => `${top}/job-${1_000 + at}`);

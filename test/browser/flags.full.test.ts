@@ -16,7 +16,7 @@ describe("flags", () => {
     await search.click();
     await page.getByRole("region", { name: "Review" }).waitFor({ state: "detached" });
     await page.getByLabel("Percent for new-search").fill("250");
-    await page.getByText("new-search.share: 10 → 100").waitFor();
+    await page.getByText("Must be from 0 to 100", { exact: true }).waitFor();
     await page.getByRole("slider", { name: "Share of new-search" }).fill("50");
     await page.getByLabel("Variant of banner").selectOption("sale");
     await page.getByText("New flag").click();

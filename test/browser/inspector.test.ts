@@ -246,7 +246,7 @@ describe("editing", () => {
     expect(await edited(page)).toMatch(
       /<<<<<<< mine\n {2}"limit": 2,\n=======\n {2}"limit": 3,\n>>>>>>> theirs/,
     );
-    await page.getByText("This is not valid JSON").waitFor();
+    await page.getByText("still marks a conflict").waitFor();
     await rewrite(page, '{"limit":23}');
     await page.getByRole("button", { name: "Save", exact: true }).click();
     await page.getByText("Saved as version 3.").waitFor();
@@ -532,7 +532,7 @@ describe("an import", () => {
         .getByLabel("File")
         .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer });
       await dialog.getByRole("button", { name: "Dry run" }).click();
-      expect(await dialog.locator("p, .notice").textContent()).toContain(answer);
+      await dialog.getByText(answer).waitFor();
       await dialog.getByRole("button", { name: "Cancel" }).click();
     }
     await page.close();

@@ -59,6 +59,8 @@ it("a link lasts a day, leaves the address, and replaces a login only on request
   await page.getByRole("button", { name: "Continue as ada" }).click();
   await shows(page, "ada");
   await shows(await open(context, home), "maria");
+  await page.goto(await tokenFrom(config, "ada", "reader", "--link"));
+  await page.getByText("replaces your login as ada with a new one, with the role reader").waitFor();
   await context.close();
 });
 

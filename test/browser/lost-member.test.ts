@@ -43,6 +43,8 @@ it("goes on at another member, logged in, and claims no health once it reaches n
 
   await members[0]!.kill9();
   await page.getByRole("link", { name: "Live · 2 of 3 members" }).waitFor();
+  const invite = ["token", "create", "bo", "--role", "editor", "--link", ...configs[0]!];
+  expect((await copseOffline(...invite)).out).toContain(urls[1]!.replace("ws", "http"));
   const views = page.getByRole("navigation", { name: "Views" });
   for (const name of ["Changes", "Jobs & locks", "Sessions", "Ensemble"]) {
     await views.getByRole("link", { name }).click();

@@ -44,16 +44,8 @@ async function choose(path: string, what: string): Promise<WatchedPage> {
   return opened;
 }
 
-async function contentsOf(path: string): Promise<unknown[]> {
-  const { out } = await command(hub.url, "export", path);
-  return out
-    .trim()
-    .split("\n")
-    .slice(1, -1)
-    .map((line) => {
-      const { path: at, data, data64 } = JSON.parse(line) as Record<string, unknown>;
-      return { path: at, data, data64 };
-    });
+async function contentsOf(path: string): Promise<string> {
+  return (await command(hub.url, "export", path)).out;
 }
 
 function button(page: Page, name: string): ReturnType<Page["locator"]> {
@@ -199,8 +191,10 @@ describe("a subtree", () => {
     await button(page, "Dry run").click();
     await page.getByText("Line 2 has no path.").waitFor();
     await page.getByLabel("File").setInputFiles(file);
+    await page.getByLabel("To path").fill("/imported");
     await button(page, "Dry run").click();
     await page.getByText("4 to create, 1 exist already.").waitFor();
+    await page.getByLabel("Those that exist").selectOption("overwrite");
     await button(page, "Import").click();
     await page.getByText("5 znodes written.").waitFor();
     expect(await contentsOf("/imported")).toEqual(await contentsOf("/from"));

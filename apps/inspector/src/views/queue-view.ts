@@ -169,8 +169,9 @@ export class QueueView extends PageElement {
       .delete(at, { guard: { path: at, czxid: place.czxid }, why })
       .then(() => `${clientOf(place)} has lost ${at}, and is notified.`);
     // This element goes with the last place, so the view around it takes the focus and the news.
-    this.emit("breaking", this.queue.size === 1 ? broken.catch(() => null) : null);
-    await this.attempt(() => broken);
+    const isLast = this.queue.size === 1;
+    this.emit("breaking", isLast ? broken.catch(() => null) : null);
+    await this.attempt(() => broken.then((text) => (isLast ? null : text)));
   }
 }
 

@@ -1,0 +1,140 @@
+/** The inspector while members fail, behind the nginx file of `copse init`, with TLS. */
+import { join } from "node:path";
+import type { Copse } from "@copse/client";
+import type { Page } from "playwright";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { launch, openPage } from "../support/chromium.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { mayUse } from "../support/machine.ts";
+import { copse, copseWith, freePort, killAll, Process, until } from "../support/processes.ts";
+import { proxyCommand } from "../support/proxy-programs.ts";
+import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
+
+const isHere = mayUse("the inspector behind nginx", ["nginx", "nginx"], ["openssl", "openssl"]);
+
+describe.runIf(isHere)("behind nginx", () => {
+  let configs: string[];
+  let addresses: string[];
+  let members: Process[];
+  let page: Page;
+
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  const command = async (at: number, ...words: string[]): Promise<string> => {
+    const { code, out, err } = await copse(
+      `ws://${addresses[at]}`,
+      ...words,
+      "--config",
+      configs[at]!,
+    );
+    if (code !== 0) throw new Error(err);
+    return out;
+  };
+
+  beforeAll(async () => {
+    const [port, outer] = [await freePort(), await freePort()];
+    addresses = [32, 33, 34].map((host) => `127.0.0.${host}:${port}`);
+    const certificate = new CertificateAuthority().sign("localhost", "localhost");
+    const top = join(temporaryFolder("failover"), "hub");
+    const { out } = await copseOffline(
+      ...["init", top, "--advertise", `wss://localhost:${outer}`, "--members", addresses.join()],
+      ...[
+        "--proxy",
+        "nginx",
+        "--tls-cert",
+        certificate.cert,
+        "--tls-key",
+        certificate.key,
+        "-o",
+        "json",
+      ],
+    );
+    ({ configs } = JSON.parse(out) as { configs: string[] });
+    members = await Promise.all(configs.map((config) => serveFolder(config)));
+    const [program, ...words] = proxyCommand("nginx", top, certificate);
+    new Process(program!, words);
+    await until(async () => (await command(0, "get", "/config").catch(() => null)) !== null);
+    await command(0, "create", "/config/flags", '{"cart":true}');
+    const link = await tokenFrom(configs[0]!, "ada", "admin", "--link");
+    ({ page } = await openPage(await launch(), link, { ignoreHTTPSErrors: true }));
+    await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  }, 120_000);
+  afterAll(killAll);
+
+  /** The index of the member that serves the page, by the row of that member. */
+  async function ownMember(): Promise<number> {
+    await page.evaluate(() => (location.hash = "#/ensemble"));
+    const row = await page.getByRole("row", { name: /this page’s member/ }).textContent();
+    return Number(row!.trim()[0]) - 1;
+  }
+
+  it("saves once, although its member and the leader dies", async () => {
+    const own = await ownMember();
+    const other = (own + 1) % 3;
+    await command(other, "member", "hand-over", String(own + 1));
+    await page.evaluate(() => (location.hash = "#/n/config/flags"));
+    await page.getByRole("switch", { name: "cart" }).click();
+    await button("Save").waitFor();
+    members[own]!.child.kill("SIGSTOP");
+    await button("Save").click();
+    await members[own]!.kill9();
+    await page.getByText("Saved as version 1.").waitFor();
+    expect(await command(other, "get", "/config/flags")).toBe('{"cart":false}\n');
+    await page
+      .getByRole("alert")
+      .getByText(`Member ${own + 1} is down.`)
+      .waitFor();
+    members[own] = await serveFolder(configs[own]!);
+    await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  });
+
+  it("keeps an import's dialog without a majority, and ends with all znodes", {
+    timeout: 180_000,
+  }, async () => {
+    const lines = Array.from({ length: 4_951 }, (_, at) => JSON.stringify({ path: `n${at}` }));
+    await copseWith(
+      `{"path":"."}\n${lines.join("\n")}`,
+      `ws://${addresses[0]}`,
+      "import",
+      "/app/source",
+      "--config",
+      configs[0]!,
+    );
+    await command(0, "rm", "/app/source/n0");
+    const text = await command(0, "export", "/app/source");
+    const own = await ownMember();
+    const others = [0, 1, 2].filter((at) => at !== own);
+    await page.evaluate(() => (location.hash = "#/n/app"));
+    await page.getByText("More", { exact: true }).click();
+    await button("Import").click();
+    const dialog = page.getByRole("dialog");
+    await dialog
+      .getByLabel("File")
+      .setInputFiles({ name: "target.ndjson", mimeType: "text/plain", buffer: Buffer.from(text) });
+    await button("Dry run").click();
+    await dialog.getByRole("group", { name: "To create" }).waitFor();
+    await page.exposeFunction("loseMajority", () =>
+      Promise.all(others.map((at) => members[at]!.kill9())),
+    );
+    // Between two batches, which a test outside the page could miss.
+    await page.evaluate(() => {
+      const view = document.querySelector("copse-inspector") as unknown as {
+        model: { copse: Copse };
+      };
+      const { calls } = view.model.copse;
+      const { write } = calls;
+      let writes = 0;
+      calls.write = async (message, options) => {
+        if (!JSON.stringify(message).includes('"check"') && ++writes === 3)
+          await (window as unknown as { loseMajority(): Promise<void> }).loseMajority();
+        return write(message, options);
+      };
+    });
+    await dialog.getByRole("button", { name: "Import", exact: true }).click();
+    await dialog.getByText("At least 500 of 4,951 znodes are at /app/target.").waitFor();
+    await Promise.all(others.map(async (at) => (members[at] = await serveFolder(configs[at]!))));
+    await button("Continue").click();
+    await dialog.getByText("4,951 znodes written.").waitFor();
+    expect(await command(own, "export", "/app/target")).toBe(text);
+  });
+});

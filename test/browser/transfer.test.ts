@@ -1,0 +1,235 @@
+/** Import, Copy and Move, judged by the whole output of `copse export`. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { workQueue } from "@copse/recipes/work-queue";
+import type { Page } from "playwright";
+import { beforeAll, expect, it } from "vitest";
+import { temporaryFolder } from "../support/hub.ts";
+import { copse } from "../support/processes.ts";
+import { button, end, inspect, open, team, useTeamPage, visit } from "../support/team-page.ts";
+
+useTeamPage();
+
+const all = ["read", "write", "create", "delete", "admin"] as const;
+const admins = [{ scheme: "claim", id: "acme:role=admin", perms: all }] as const;
+let tokenFile: string;
+
+beforeAll(async () => {
+  tokenFile = join(temporaryFolder("transfer"), "token");
+  writeFileSync(tokenFile, await team.token("root", "admin"));
+});
+
+async function command(...words: string[]): Promise<string> {
+  const { code, out, err } = await copse(team.url, ...words, "--token-file", tokenFile);
+  if (code !== 0) throw new Error(err);
+  return out;
+}
+
+function exported(path: string): Promise<string> {
+  return command("export", path);
+}
+
+async function choose(page: Page, path: string, action: string): Promise<void> {
+  await visit(page, path);
+  await page.getByText("More", { exact: true }).click();
+  await button(page, action).click();
+}
+
+function press(page: Page, name: string): Promise<void> {
+  return page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
+}
+
+async function dryRun(page: Page, to?: string): Promise<void> {
+  if (to !== undefined) await page.getByLabel("To path").fill(to);
+  await press(page, "Dry run");
+}
+
+async function confirm(page: Page, action: string): Promise<void> {
+  await press(page, action);
+  await page.getByText(/\d znodes? written/).waitFor();
+  await press(page, "Close");
+}
+
+async function importInto(page: Page, path: string, name: string, text: string | Buffer) {
+  await choose(page, path, "Import");
+  await page
+    .getByLabel("File")
+    .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+}
+
+/** Six jobs, of which the first three are done. */
+async function usedQueue(path: string): Promise<void> {
+  const queue = workQueue(team.admin, path);
+  for (let at = 0; at < 6; at++) await queue.put(`job ${at}`);
+  const { children } = await team.admin.children(`${path}/jobs`);
+  for (const name of children.slice(0, 3)) await team.admin.delete(`${path}/jobs/${name}`);
+}
+
+it("imports an export below the chosen znode, or over another, with its ACLs", async () => {
+  await team.admin.create("/config/pay", "secret", { acl: admins });
+  await team.admin.create("/config/pay/key", "secret", { acl: admins });
+  await team.admin.calls.write({ op: "setAcl", path: "/config/pay", default: admins }, {});
+  await team.admin.create("/config/prod", "its own");
+  await team.admin.create("/config/new");
+  const opened = await open("overview", "admin");
+  const { page } = opened;
+  const download = page.waitForEvent("download");
+  await choose(page, "/config/pay", "Export");
+  const text = readFileSync(await (await download).path(), "utf8");
+  expect(text).toBe(await exported("/config/pay"));
+
+  await importInto(page, "/config/prod", "pay (1).ndjson", text);
+  await dryRun(page);
+  const created = await page.getByRole("group", { name: "To create" }).textContent();
+  expect(created).toBe("/config/prod/pay\n/config/prod/pay/key");
+  await inspect(page, "import");
+  await confirm(page, "Import");
+  expect(await exported("/config/prod/pay")).toBe(text);
+  expect((await team.admin.get("/config/prod")).data).toBe("its own");
+
+  const visitor = await connect(team.url, { readOnly: true });
+  const seen: unknown[] = [];
+  const note = (shown: Iterable<unknown>) => void seen.push([...shown]);
+  visitor.observe(
+    "/config/new",
+    { scope: "tree" },
+    { state: note, changes: note, failed: () => {} },
+  );
+  await expect.poll(() => seen.length).toBe(1);
+  await importInto(page, "/config/new", "pay.ndjson", text);
+  await dryRun(page, "/config/new");
+  await press(page, "Import");
+  await page.getByText("Nothing was written. Choose what happens").waitFor();
+  await page.getByLabel("Those that exist").selectOption("overwrite");
+  await confirm(page, "Import");
+  expect(await exported("/config/new")).toBe(text);
+  await expect.poll(() => seen.length).toBeGreaterThan(1);
+  expect(JSON.stringify(seen)).not.toContain("secret");
+  await visitor.close();
+  await end(opened);
+});
+
+it.each(["admin", "editor"] as const)(
+  "an %s imports, copies and moves a queue with its counter",
+  async (role) => {
+    const top = `/config/${role}`;
+    await usedQueue(`${top}/mail`);
+    const before = await exported(`${top}/mail`);
+    const opened = await open("overview", role);
+    const { page } = opened;
+    await importInto(page, top, "imported.ndjson", before);
+    await dryRun(page);
+    await confirm(page, "Import");
+    for (const [action, name] of [
+      ["Copy", "copied"],
+      ["Move", "moved"],
+    ] as const) {
+      await choose(page, `${top}/mail`, `${action} to …`);
+      await dryRun(page, `${top}/${name}`);
+      await page.getByRole("group", { name: "To create" }).waitFor();
+      expect(await page.getByRole("dialog").getByText(/rules/).count()).toBe(0);
+      await confirm(page, action);
+    }
+    await choose(page, `${top}/moved`, "Copy to …");
+    await dryRun(page, `${top}/copied`);
+    await page.getByLabel("Those that exist").selectOption("overwrite");
+    await confirm(page, "Copy");
+    for (const name of ["imported", "copied", "moved"]) {
+      expect(await exported(`${top}/${name}`)).toBe(before);
+      await workQueue(team.admin, `${top}/${name}`).put("a new job");
+    }
+    expect(await team.admin.exists(`${top}/mail`)).toBeNull();
+    await end(opened);
+  },
+);
+
+it("the command continues the counter of a folder that it skips", async () => {
+  await usedQueue("/config/full");
+  await team.admin.create("/config/empty/jobs", null, { parents: true });
+  const file = join(temporaryFolder("skipped"), "queue.ndjson");
+  writeFileSync(file, await exported("/config/full"));
+  await command("import", "/config/empty", "--file", file, "--conflict", "skip");
+  expect(await exported("/config/empty/jobs")).toBe(await exported("/config/full/jobs"));
+});
+
+it("refuses a move that would lose a schema, a history or a quota", async () => {
+  await team.admin.create("/config/limited/part", "1", { parents: true });
+  await team.admin.create("/config/plain", "1");
+  await team.admin.create("/copse/history/config/limited", '{"schema":{"part":{"type":"number"}}}');
+  await command("quota", "set", "/config/limited", "--count", "5");
+  const opened = await open("overview", "admin");
+  const { page } = opened;
+  for (const [from, to, lost] of [
+    [
+      "/config/limited",
+      "/config/free",
+      "the schema of /config/limited/part, the history settings of /config/limited, and the quota of /config/limited",
+    ],
+    ["/config/shop", "/config/store", "the schema of /config/shop"],
+    ["/config/plain", "/plain", "the history settings of /config/plain"],
+  ] as const) {
+    await choose(page, from, "Move to …");
+    await dryRun(page, to);
+    await page.getByText(`It can't be moved, because it would lose ${lost}.`).waitFor();
+    await press(page, "Cancel");
+  }
+  await end(opened);
+});
+
+it("copies the value of the moment, and repeats a dry run that lacks a znode", async () => {
+  await team.admin.create("/config/live/a", "old", { parents: true });
+  const opened = await open("overview");
+  const { page } = opened;
+  for (const action of ["Copy", "Move"]) {
+    await choose(page, "/config/live", `${action} to …`);
+    await dryRun(page, `/config/after-${action}`);
+    await page.getByRole("group", { name: "To create" }).waitFor();
+    await team.admin.create(`/config/live/before-${action}`);
+    await press(page, action);
+    await page.getByText("Check this new dry run.").waitFor();
+    await team.admin.set("/config/live/a", action);
+    const source = await exported("/config/live");
+    await confirm(page, action);
+    expect(await exported(`/config/after-${action}`)).toBe(source);
+  }
+  await end(opened);
+});
+
+it("says who can read more afterwards, by rules or by an ACL", async () => {
+  await team.admin.create("/config/closed", "x", { acl: admins });
+  const opened = await open("overview", "admin");
+  const { page } = opened;
+  await choose(page, "/secrets", "Copy to …");
+  await dryRun(page, "/config/secrets");
+  await page.getByText("The rules let anyone who can connect read /config/secrets.").waitFor();
+  await inspect(page, "exposure");
+  await dryRun(page, "/more-secrets");
+  await page.getByRole("group", { name: "To create" }).getByText("/more-secrets").waitFor();
+  expect(await page.getByRole("dialog").getByRole("alert").count()).toBe(0);
+  await press(page, "Cancel");
+  await choose(page, "/config/flags", "Copy to …");
+  await dryRun(page, "/config/closed");
+  await page.getByLabel("Those that exist").selectOption("overwrite");
+  await page
+    .getByText("/config/closed gets an ACL that also lets anyone who can connect read it.")
+    .waitFor();
+  await end(opened);
+});
+
+it("explains a wrong path, a binary file and an unreadable child", async () => {
+  await team.admin.create("/config/mixed");
+  await team.admin.create("/config/mixed/hidden", "x", { acl: admins });
+  const opened = await open("overview");
+  const { page } = opened;
+  await choose(page, "/config/mixed", "Export");
+  await page.getByText("Your identity may not read all of /config/mixed/hidden").waitFor();
+  await choose(page, "/config/flags", "Copy to …");
+  await dryRun(page, "/x/");
+  await page.getByText("Write the whole path of the new znode").waitFor();
+  await press(page, "Cancel");
+  await importInto(page, "/config/mixed", "a.png", Buffer.from([137, 80, 255]));
+  await dryRun(page);
+  await page.getByText("The file a.png is not UTF-8 text").waitFor();
+  await end(opened);
+});
