@@ -18,6 +18,7 @@ it("the page of a member without a quorum shows its data, and can write again wh
   const ensemble = await EnsembleProcesses.start(3, { flags: ["--log-level", "error"] });
   const copse = await connect(ensemble.urls);
   await copse.create("/config", "known before");
+  await copse.create("/flags", "{}");
   await copse.sync();
   const [first, ...others] = ensemble.members;
   const address = `${first!.url.replace("ws:", "http:")}/#/n/config`;
@@ -26,6 +27,9 @@ it("the page of a member without a quorum shows its data, and can write again wh
   await open.getByRole("button", { name: "Edit" }).click();
   await open.getByRole("textbox", { name: "Data" }).fill("a draft");
   await open.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  const { page: typing } = await openPage(browser, address.replace("config", "flags"));
+  await typing.getByText("New flag").click();
+  await typing.getByLabel("Name of the new flag").fill("half typed");
   for (const { process } of others) await process.kill9();
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
@@ -36,10 +40,13 @@ it("the page of a member without a quorum shows its data, and can write again wh
   await late.getByRole("button", { name: "Edit" }).waitFor({ state: "detached" });
   await open.getByRole("textbox", { name: "Data" }).fill("a draft, continued");
   expect(await open.getByRole("button", { name: "Save", exact: true }).isDisabled()).toBe(true);
+  await typing.getByText("No majority").waitFor();
   for (const member of others) await ensemble.restart(member);
   await late.getByRole("button", { name: "Edit" }).waitFor();
   await open.getByRole("textbox", { name: "Data" }).getByText("a draft, continued").waitFor();
   await open.getByRole("button", { name: "Save", exact: true }).click();
   await open.getByText("Saved as version 1.").waitFor();
+  await typing.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  expect(await typing.getByLabel("Name of the new flag").inputValue()).toBe("half typed");
   await copse.close();
 });

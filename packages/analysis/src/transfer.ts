@@ -1,8 +1,8 @@
 /**
  * Export and import of a subtree, for the command and the inspector. A copy is one after the other.
  *
- * Invariant: unless the caller leaves them out, each znode that is written gets its ACL, its default
- * ACL and its sequence counter.
+ * Invariant: each znode that is written gets its ACL, its default ACL and its sequence counter,
+ * unless the caller leaves them out.
  */
 import { type Copse, CopseError } from "@copse/client";
 import { inBatches, patiently } from "@copse/client/internal";

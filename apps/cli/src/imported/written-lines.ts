@@ -1,4 +1,4 @@
-/** What the command says about the file of an import: warnings, advice, and the line of an error. */
+/** What the command says about an imported file: warnings, advice, and the line of an error. */
 import { ancestorsOf, parseImport } from "@copse/analysis/import-lines";
 import { isCopseError } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";

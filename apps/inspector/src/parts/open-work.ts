@@ -1,4 +1,4 @@
-/** Finds what the user would lose if the page were replaced: a dialog, or text not yet submitted. */
+/** Finds what the user would lose if the page were replaced: a dialog, or a half-filled form. */
 
 export function hasOpenWork(root: ParentNode): boolean {
   if (root.querySelector("dialog[open]") !== null) return true;

@@ -19,7 +19,7 @@ export class Pager<Cursor> {
     this.#turn([]);
   }
 
-  /** Reads the present page. If its rows are gone, reads the nearest page before it that has some. */
+  /** Reads the present page or, if its rows are gone, the nearest page before it that has rows. */
   async read<Page>(
     load: (start: Cursor | undefined) => Promise<Page>,
     isEmpty: (page: Page) => boolean,

@@ -1,5 +1,5 @@
 /**
- * Finds the settings of a subtree that its copy would lack. They are stored by path, below `/copse`,
+ * Finds the settings of a subtree that its copy would lack. They are stored by path below `/copse`,
  * and a history's past versions can't be given another path.
  */
 import { type Copse, isCopseError } from "@copse/client";
