@@ -94,6 +94,8 @@ it("goes on if it was opened before the hub was founded, and a phone shows what 
   onTestFinished(() => browser.close());
   const { page } = await openPage(browser, `http://${listed[0]}/#/login=${token}`);
   page.setDefaultTimeout(30_000);
+  await page.getByText("logs you in as ada as soon as the hub has a majority").waitFor();
+  expect(await page.getByText("Keep my login").count()).toBe(0);
   await Promise.all(configs.slice(1).map(start));
   await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
   await first.kill9();

@@ -83,6 +83,7 @@ it("imports an export below the chosen znode, or over another, with its ACLs", a
   await dryRun(page);
   const created = await page.getByRole("group", { name: "To create" }).textContent();
   expect(created).toBe("/config/prod/pay\n/config/prod/pay/key");
+  expect(await page.getByRole("dialog").getByRole("alert").count()).toBe(0);
   await inspect(page, "import");
   await confirm(page, "Import");
   expect(await exported("/config/prod/pay")).toBe(text);
@@ -207,6 +208,10 @@ it("says who can read more afterwards, by rules or by an ACL", async () => {
   await dryRun(page, "/more-secrets");
   await page.getByRole("group", { name: "To create" }).getByText("/more-secrets").waitFor();
   expect(await page.getByRole("dialog").getByRole("alert").count()).toBe(0);
+  await press(page, "Cancel");
+  await importInto(page, "/config", "leaked.ndjson", await exported("/secrets"));
+  await dryRun(page);
+  await page.getByText("The rules let anyone who can connect read /config/leaked.").waitFor();
   await press(page, "Cancel");
   await choose(page, "/config/flags", "Copy to …");
   await dryRun(page, "/config/closed");

@@ -75,12 +75,16 @@ async function gainsByRules(copse: Copse, subtree: ExposedSubtree): Promise<read
   const { source, top, znodes } = subtree;
   const rules = await storedRules(copse);
   const kinds = oneOfEachKind(znodes, rules);
-  const gains = new Map<string, string>();
+  const gains = new Map<string, { readonly path: string; readonly reader: readonly string[] }>();
   let isWhole = kinds.length <= kindsMax;
   const look = async ({ path: own, kind }: CarriedZnode): Promise<void> => {
     const path = absolutePath(top, own);
     const byRules = [[], ...rules.flatMap((rule) => granteesOf(rule, path))];
-    const both = (kind?.acl === undefined ? [[]] : readersOf(kind.acl)).flatMap((byAcl) =>
+    // In a file, an ACL that names its readers is taken to be the znode's protection.
+    const byAcls = (kind?.acl === undefined ? [[]] : readersOf(kind.acl)).filter(
+      ({ length }) => source !== null || length === 0,
+    );
+    const both = byAcls.flatMap((byAcl) =>
       byRules.map((named) => [...new Set([...byAcl, ...named])].filter(isNamed)),
     );
     const readers = [...new Map(both.map((reader) => [nameOf(reader), reader]))];
@@ -91,18 +95,22 @@ async function gainsByRules(copse: Copse, subtree: ExposedSubtree): Promise<read
       if (!(await passesRules(copse, path, reader))) continue;
       const couldRead =
         source !== null && (await passesRules(copse, absolutePath(source, own), reader));
-      if (!couldRead && !gains.has(who)) gains.set(who, path);
+      if (!couldRead && !gains.has(who)) gains.set(who, { path, reader });
       if (!couldRead && who === anyone) break;
     }
   };
   for (const znode of kinds.slice(0, kindsMax)) await look(znode);
-  const found = [...gains].filter(([who]) => who === anyone || !gains.has(anyone));
+  const isImplied = (own: readonly string[]): boolean =>
+    [...gains.values()].some(
+      ({ reader }) => reader.length < own.length && reader.every((one) => own.includes(one)),
+    );
+  const found = [...gains].filter(([, { reader }]) => !isImplied(reader));
   const before =
     source === null
       ? "The file doesn't say which rules protected it."
       : "They can't read the original.";
   return [
-    ...found.map(([who, path]) => `The rules let ${who} read ${spelledOut(path)}. ${before}`),
+    ...found.map(([who, { path }]) => `The rules let ${who} read ${spelledOut(path)}. ${before}`),
     ...(isWhole
       ? []
       : ["Not all readers could be checked, so more clients may be able to read it."]),
