@@ -43,6 +43,8 @@ it("goes on at another member, logged in, and claims no health once it reaches n
 
   await members[0]!.kill9();
   await page.getByRole("link", { name: "Live · 2 of 3 members" }).waitFor();
+  const invite = ["token", "create", "bo", "--role", "editor", "--link", ...configs[0]!];
+  expect((await copseOffline(...invite)).out).toContain(urls[1]!.replace("ws", "http"));
   const views = page.getByRole("navigation", { name: "Views" });
   for (const name of ["Changes", "Jobs & locks", "Sessions", "Ensemble"]) {
     await views.getByRole("link", { name }).click();
@@ -92,6 +94,8 @@ it("goes on if it was opened before the hub was founded, and a phone shows what 
   onTestFinished(() => browser.close());
   const { page } = await openPage(browser, `http://${listed[0]}/#/login=${token}`);
   page.setDefaultTimeout(30_000);
+  await page.getByText("logs you in as ada as soon as the hub has a majority").waitFor();
+  expect(await page.getByText("Keep my login").count()).toBe(0);
   await Promise.all(configs.slice(1).map(start));
   await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
   await first.kill9();
