@@ -24,7 +24,7 @@ type Attribute =
 
 /** The attributes of the user for whom a flag is evaluated. */
 export type EvaluationContext = {
-  /** The user's id, which decides on which side of a share the user is. */
+  /** The user's id, which decides the user's side of a share. A blank id counts as missing. */
   targetingKey?: string;
 } & Record<string, Attribute>;
 

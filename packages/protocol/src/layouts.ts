@@ -13,6 +13,7 @@ export * from "./layouts/cron.ts";
 export * from "./layouts/fallbacks.ts";
 export { fieldsOf, isFields, type JsonFields, jsonIn } from "./layouts/fields.ts";
 export * from "./layouts/flag-faults.ts";
+export * from "./layouts/flag-values.ts";
 export * from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";

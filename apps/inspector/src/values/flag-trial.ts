@@ -90,7 +90,7 @@ function answerOf(flags: FlagSet, name: string, context: UserContext): string {
     return null;
   };
   const found = resolve(context);
-  if (found === null && resolve({ targetingKey: "" }) !== null)
+  if (found === null && resolve({ targetingKey: "anyone" }) !== null)
     return "the program's own default, because a share needs a user id";
   if (found === null || found.reason === "DISABLED" || found.reason === "DEFAULT")
     return `the flag is ${effectOf(flag)}`;
