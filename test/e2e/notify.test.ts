@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { history } from "@copse/client/history";
+import { marked } from "marked";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, freePort, killAll, Process, serve, until } from "../support/processes.ts";
@@ -14,6 +15,7 @@ afterEach(killAll);
 interface Post {
   readonly text: string;
   readonly at: number;
+  readonly url: string;
   readonly [field: string]: unknown;
 }
 
@@ -31,15 +33,15 @@ async function setUp(policy = "{}") {
     posted: [] as Post[],
     answer: (_: Post): ChatAnswer => [200],
   };
-  const answer = (body: string, response: ServerResponse): void => {
-    const post = { ...JSON.parse(body), at: performance.now() };
+  const answer = (url: string, body: string, response: ServerResponse): void => {
+    const post = { ...JSON.parse(body), url, at: performance.now() };
     chat.asked.push(post);
     const given = chat.answer(post);
     if (given?.[0] === 200) chat.posted.push(post);
     if (given !== null) response.writeHead(given[0], given[1]).end("see /hooks/hunter2");
   };
   const server = createServer(async (request, response) =>
-    answer(Buffer.concat(await request.toArray()).toString(), response),
+    answer(request.url!, Buffer.concat(await request.toArray()).toString(), response),
   );
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close().closeAllConnections());
@@ -91,9 +93,9 @@ it("posts one message for each txn, and keeps its position out of the history", 
 });
 
 it("mentions nobody, has a limit, and prints no sealed value", async () => {
-  const { copse, chat, started, lines } = await setUp();
+  const { copse, chat, webhook, started, lines } = await setUp();
   await copse.create("/config/secret", "sealed-1 AAAAAAAAAAAAAAAA Zmlyc3Q= key");
-  await started();
+  await started([], { COPSE_WEBHOOK: new URL("/services/T1/B2/hunter2", webhook).href });
   const why = "<!channel> @here [safe](https://evil.test) ann@example.com";
   await copse.set("/config/flags", JSON.stringify({ "<@U1> @all": "&".repeat(9_000) }), { why });
   await copse.set("/config/secret", "sealed-1 AAAAAAAAAAAAAAAA c2Vjb25k key");
@@ -221,4 +223,90 @@ it("refuses a missing or bad URL, and a path without a history", async () => {
   }
   await copse.delete("/copse/history/config");
   expect(await start().exited).toBe(3);
+});
+
+const admin = { scheme: "world", id: "anyone", perms: ["admin", "write"] } as const;
+const local = { scheme: "ip", id: "127.0.0.1", perms: ["read"] } as const;
+
+it.each([
+  [[], ["/config/db: password: changed; user: added", "/config/pin: changed"]],
+  [
+    ["--values"],
+    ["/config/db: password: first → second; user: added ann", "/config/pin: 1234 → 5678"],
+  ],
+])("with the flags %j, posts private values as %j", async (flags, expected) => {
+  const { copse, chat, started, lines } = await setUp();
+  await copse.create("/config/db", '{"password":"first"}', { acl: [admin, local] });
+  await copse.create("/config/pin", "1234", { acl: [admin, local] });
+  await started(flags);
+  await copse.set("/config/db", '{"password":"second","user":"ann"}', { why: "rotated" });
+  await copse.set("/config/pin", "5678");
+  expect(await lines(2)).toEqual(expected);
+  expect(chat.posted[0]).toMatchObject({ author: "ann", why: "rotated" });
+  expect(/first|second|"1234|5678"/.test(JSON.stringify(chat.posted))).toBe(flags.length > 0);
+});
+
+it("posts no value that the rules hide from visitors, although its ACL is open", async () => {
+  const { copse, started, count, lines } = await setUp();
+  const perms = ["read", "write", "create", "delete", "admin"];
+  const rules = [{ path: "/**", allow: [{ ...local, perms }] }];
+  await copse.create("/copse/rules", JSON.stringify({ version: 1, otherwise: "deny", rules }));
+  await started();
+  await count(1);
+  expect(await lines(1)).toEqual(["n: changed"]);
+});
+
+it("posts no value that was private at its change, although the znode is public by now", async () => {
+  const { copse, started, count, lines } = await setUp();
+  await copse.setAcl("/config/flags", [admin, local]);
+  const notifier = await started();
+  notifier.child.kill("SIGTERM");
+  await notifier.exited;
+  await count(1);
+  await copse.setAcl("/config/flags", [{ ...admin, perms: ["read", "write"] }]);
+  await started();
+  expect((await lines(2))[0]).toBe("n: changed");
+});
+
+it("asks Discord for its current API and a confirmation, so eight changes arrive promptly", async () => {
+  const { chat, webhook, started, count, lines } = await setUp();
+  await started([], {
+    COPSE_WEBHOOK: new URL("/api/webhooks/12/hunter2?thread_id=3", webhook).href,
+  });
+  chat.answer = ({ url }) =>
+    chat.asked.length === 6 ? [429, { "Retry-After": url.includes("/v10/") ? "1" : "926" }] : [200];
+  for (let n = 1; n <= 8; n++) await count(n);
+  expect(await lines(8)).toHaveLength(8);
+  expect(new Set(chat.asked.map(({ url }) => url))).toEqual(
+    new Set(["/api/v10/webhooks/12/hunter2?thread_id=3&wait=true"]),
+  );
+});
+
+it("posts a backlog to Slack at one message a second", async () => {
+  const { chat, webhook, started, count, lines } = await setUp();
+  await started([], { COPSE_WEBHOOK: new URL("/services/T1/B2/hunter2", webhook).href });
+  for (const n of [1, 2, 3]) await count(n);
+  await lines(3);
+  const pauses = [1, 2].map((at) => chat.posted[at]!.at - chat.posted[at - 1]!.at);
+  expect(Math.min(...pauses)).toBeGreaterThan(990);
+});
+
+it("Mattermost and Discord show the stored text", async () => {
+  const { copse, chat, started, lines } = await setUp();
+  const values = ["^a\\.b$", "__main__", "a`b``c```", "<a|b> &amp; @here", "x[a](b) :smile: *c*"];
+  await copse.create("/config/text", "0");
+  await started();
+  for (const value of values) await copse.set("/config/text", value);
+  await lines(values.length);
+  const entities: Record<string, string> = { "&lt;": "<", "&gt;": ">", "&amp;": "&" };
+  const shown = (markdown: unknown): string =>
+    (marked.parse(markdown as string) as string)
+      .replace(/<\/?(p|code)>/g, "")
+      .replace(/&\w+;/g, (entity) => entities[entity]!)
+      .trim()
+      .split("\n")[1]!;
+  const expected = values.map((value, at) => `/config/text: ${values[at - 1] ?? 0} → ${value}`);
+  expect(chat.posted.map(({ text }) => shown(text))).toEqual(expected);
+  expect(chat.posted.map(({ content }) => shown(content))).toEqual(expected);
+  expect(chat.posted.map(({ text }) => text).join()).not.toMatch(/<|@here|\]\(/);
 });

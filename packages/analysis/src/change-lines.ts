@@ -13,8 +13,11 @@ const wordUnitsMax = 80;
 /** The start of what `@copse/client/sealed` stores, also inside another value. */
 const sealed = /sealed-\d+ [\w+/]{16} /;
 
-/** The inspector's line, such as "gift-wrap: off → on". The change must have its data. */
-export function changeLineOf(change: HistoryChange): string {
+/**
+ * The inspector's line, such as "gift-wrap: off → on". The change must have its data.
+ * @param showsValues false names only the keys that have changed
+ */
+export function changeLineOf(change: HistoryChange, showsValues = true): string {
   const { was, is } = change;
   if (was === null || is === null) return was === null ? "created" : "deleted";
   if (isOfAccess(change)) return "the ACL changed";
@@ -31,7 +34,12 @@ export function changeLineOf(change: HistoryChange): string {
   }
   if (found.length === 0) return "only the layout changed";
   const rest = found.length > differencesMax ? ` and ${found.length - differencesMax} more` : "";
-  return found.slice(0, differencesMax).map(inWords).join("; ") + rest;
+  return (
+    found
+      .slice(0, differencesMax)
+      .map(showsValues ? inWords : withoutValues)
+      .join("; ") + rest
+  );
 }
 
 function inWords({ place, was, is }: Difference): string {
@@ -39,6 +47,11 @@ function inWords({ place, was, is }: Difference): string {
   const [before, after] = [was, is].map((side) => shortened(side ?? "", wordUnitsMax));
   if (was === null) return `${name}added ${after}`;
   return is === null ? `${name}removed ${before}` : `${name}${before} → ${after}`;
+}
+
+function withoutValues({ place, was, is }: Difference): string {
+  if (place === "") return "changed";
+  return `${shortened(place, wordUnitsMax)}: ${was === null ? "added" : is === null ? "removed" : "changed"}`;
 }
 
 export function textOf(znode: Omit<PastZnode, "acl" | "version"> | null): string {

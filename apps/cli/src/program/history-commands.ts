@@ -57,6 +57,7 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     .description("post each change at and below a path to a chat's webhook, from COPSE_WEBHOOK")
     .option("--webhook-file <file>", "read the webhook's URL from a file, again for each post")
     .option("--name <name>", "for a second chat: notifiers of one path and name are standbys")
+    .option("--values", "also post values that visitors may not read, such as passwords")
     .action(async (path: string, flags) =>
       (await import("../commands/notify.ts")).notify(path, flags, shared()),
     );

@@ -50,6 +50,8 @@ export interface Explanation {
   }[];
   /** The ACL that applies. */
   readonly acl?: readonly AclItem[];
+  /** For `read` without `as`: true if every visitor may read the znode, without a token. */
+  readonly public?: true;
   /** The reason, for people. */
   readonly because: string;
 }

@@ -7,6 +7,7 @@ import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import type { WatchTable } from "../following/watch-table.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
+import { isPublicZnode } from "./anonymous-read.ts";
 import type { InspectionSources } from "./inspection.ts";
 import type { Reader, WatchRequest } from "./reader.ts";
 import type { StatTexts } from "./stat-texts.ts";
@@ -63,6 +64,10 @@ export class ConnectionReader implements Reader {
   get expiresAt(): number | null {
     const { endsAt } = this.#connection.identities;
     return endsAt === Number.POSITIVE_INFINITY ? null : endsAt;
+  }
+
+  isPublic(path: string): boolean {
+    return isPublicZnode(this.#state.tree, this.#state.policy, path);
   }
 
   watch(wanted: readonly WatchRequest[]): Refusal | null {

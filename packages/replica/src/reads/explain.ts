@@ -33,7 +33,9 @@ export function explain(tree: Tree, { path, perm, as }: Explain, reader: Reader)
     return refuse("NO_AUTH", "needs the permission to administer the root", "/");
   const address = as?.find(({ scheme }) => scheme === "ip")?.id ?? "";
   const caller: Caller = as === null ? reader.caller : { identities: as, address };
-  return reader.replies.result("explain", explanation(tree, path, perm, caller, reader));
+  const found = explanation(tree, path, perm, caller, reader);
+  const isPublic = found.allowed && perm === "read" && as === null && reader.isPublic(path);
+  return reader.replies.result("explain", isPublic ? { ...found, public: true } : found);
 }
 
 function explanation(

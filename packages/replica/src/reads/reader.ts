@@ -16,6 +16,8 @@ export interface Reader {
   readonly expiresAt: number | null;
   /** True if the server is exposed, and everyone may change znodes below the root. */
   readonly isRootExposed: boolean;
+  /** True if a client without credentials may read this znode from any address. */
+  isPublic(path: string): boolean;
   /** Sets all of these one-shot watches, or none. */
   watch(wanted: readonly WatchRequest[]): Refusal | null;
   /** Removes the new watches of this reader. */
