@@ -21,9 +21,11 @@ export const median = (all) => all.sort((a, b) => a - b)[all.length >> 1];
 /** Linux only. */
 const cpuNs = (pid) => Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[0]);
 
+const commonHeaders = "Host: localhost\r\nOrigin: http://localhost\r\nAccept-Encoding: gzip\r\n";
+const plainGet = `GET ${target} HTTP/1.1\r\n${commonHeaders}\r\n`;
+
 /** Answers with the status 200: a second, and for each second of the server's main thread. */
-async function ratesOf(port, pid, seconds, connections = 32) {
-  const request = `GET ${target} HTTP/1.1\r\nHost: localhost\r\nOrigin: http://localhost\r\nAccept-Encoding: gzip\r\n\r\n`;
+async function ratesOf(port, pid, seconds, connections = 32, request = plainGet) {
   const before = cpuNs(pid);
   let count = 0;
   const sockets = Array.from({ length: connections }, () => {
@@ -79,6 +81,49 @@ export async function measureGets({ begin, builds, port, seconds, rounds }) {
       bare.kill();
       await hub.end();
     }
+  return lines;
+}
+
+/** Half of the flags are shares. */
+export async function measureFlags({ begin, port, seconds, rounds }) {
+  const lines = [["OFREP", "a second", "GETs of 1 kB", "ratio", "ratio at equal CPU"]];
+  const hub = await begin("copse", 1, port);
+  const [[own], [pid]] = [hub.ports, hub.pids];
+  await put(own, catalog(1_000));
+  const get = `GET /v1/znodes/shop HTTP/1.1\r\n${commonHeaders}\r\n`;
+  const body = JSON.stringify({ context: { targetingKey: "ann", plan: "pro" } });
+  for (const count of [20, 2_000]) {
+    const flags = Array.from({ length: count }, (_, at) => [
+      `flag-${at}`,
+      at % 2 === 0 || { share: 10, on: true, off: false, for: { plan: ["staff"] } },
+    ]);
+    await fetch(`http://127.0.0.1:${own}/v1/znodes/config/flags`, {
+      method: "PUT",
+      body: JSON.stringify(Object.fromEntries(flags)),
+    });
+    for (const [what, key] of [
+      ["one", "/flag-1"],
+      ["all", ""],
+    ]) {
+      const post = `POST /ofrep/v1/evaluate/flags${key} HTTP/1.1\r\n${commonHeaders}Content-Length: ${body.length}\r\n\r\n${body}`;
+      const all = [];
+      for (let round = 0; round <= rounds; round++) {
+        const posts = await ratesOf(own, pid, seconds, 32, post);
+        const gets = await ratesOf(own, pid, seconds, 32, get);
+        // The first round warms up.
+        if (round > 0)
+          all.push([
+            Math.round(posts[0]),
+            Math.round(gets[0]),
+            posts[0] / gets[0],
+            posts[1] / gets[1],
+          ]);
+      }
+      const figures = all[0].map((_, at) => median(all.map((one) => one[at])));
+      lines.push([`${what} of ${count} flags`, ...figures]);
+    }
+  }
+  await hub.end();
   return lines;
 }
 

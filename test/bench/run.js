@@ -21,7 +21,7 @@ import { compareEqualWork } from "./equal-work.js";
 import { measureFirstValues } from "./first-value.js";
 import { measureFleets } from "./fleet.js";
 import { measureFollowers } from "./followers.js";
-import { measureCaches, measureGets, measureProxy, measureTurns } from "./gets.js";
+import { measureCaches, measureFlags, measureGets, measureProxy, measureTurns } from "./gets.js";
 import { measureGrowth } from "./growth.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureHolders } from "./holders.js";
@@ -286,6 +286,7 @@ if (only?.includes("crowd") ?? !isQuick) {
 const forReaders = {
   reader: measureFirstValues,
   gets: measureGets,
+  ofrep: measureFlags,
   turns: measureTurns,
   proxy: measureProxy,
   caches: measureCaches,

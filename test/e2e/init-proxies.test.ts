@@ -1,11 +1,12 @@
 /** Three members behind real nginx and Caddy, with the files that `copse init` writes. */
 
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { createConnection, createServer } from "node:net";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
+import { json, text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
@@ -51,6 +52,15 @@ it.runIf(isHere).each(["nginx", "caddy"])("%s serves an ensemble under a path", 
     });
   await until(async () => (await statusOf("/my/copse/v1/znodes/config")) === 200);
   expect([301, 302]).toContain(await statusOf("/my/copse"));
+  const answerTo = async (path: string, method: string): Promise<IncomingMessage> => {
+    const asked = request({ host: "localhost", family: 4, port, path, method, ca, agent: false });
+    return (await once(asked.end(), "response"))[0];
+  };
+  const bulk = await json(await answerTo("/my/copse/ofrep/v1/evaluate/flags", "POST"));
+  const { eventStreams } = bulk as { eventStreams: [{ endpoint: { requestUri: string } }] };
+  const events = await answerTo(eventStreams[0].endpoint.requestUri, "GET");
+  expect(String(await once(events, "data"))).toContain("refetchEvaluation");
+  events.destroy();
   const client = await RawClient.over(new WebSocket(`${url}/v1`, { ca, family: 4 }));
   expect(await client.ask({ op: "connect", readOnly: true })).toHaveProperty("member");
   if (proxy === "nginx")

@@ -25,7 +25,7 @@ export interface FuzzReport {
   readonly frames: number;
   readonly closed: Readonly<Record<string, number>>;
   readonly errors: Readonly<Record<string, number>>;
-  /** Answers to random requests to `/v1/znodes`. */
+  /** Answers to random requests to `/v1/znodes` and to OFREP. */
   readonly statuses: Readonly<Record<string, number>>;
   /** Clients that hold resources, by kind. */
   readonly strangers: Readonly<Partial<Record<StrangerKind, number>>>;

@@ -1,4 +1,4 @@
-/** One random request to `/v1/znodes`, over a socket of its own. */
+/** One random request to `/v1/znodes` or to OFREP, over a socket of its own. */
 import { connect } from "node:net";
 import type { Prng } from "@copse/testing/simulation";
 
@@ -14,7 +14,14 @@ const paths = [
   "/fuzz/%ED%A0%80",
   "/copse/history/fuzz/h",
 ];
-const parameters = ["recursive", "children", "stream", "why", "wait", "other"];
+const parameters = ["recursive", "children", "stream", "why", "wait", "flagConfigEtag", "other"];
+const flagRoutes = [
+  "evaluate/flags",
+  "evaluate/flags/a",
+  "evaluate/flags/%",
+  "evaluate/flags/__proto__",
+  "events",
+];
 const settings = ["", "=1ms", "=0", "=false", "=true", "=%", "=%0A", "=-1", "=1e400", "=?"];
 const names = [
   "If-Match",
@@ -50,6 +57,20 @@ const bodies = [
   '{"schema":{".":{"$schema":1}}}',
   '{"schema":{".":{"$ref":"#"}}}',
   '{"versions":0}',
+  '{"a":{"share":50,"on":1,"off":null,"for":{"targetingKey":[{"toString":1}],"__proto__":[1]}},"b":{"share":-1,"on":1,"off":2}}',
+  `{"a":${"[".repeat(20_000)}${"]".repeat(20_000)}}`,
+];
+const contexts = [
+  "",
+  "null",
+  '{"context":[]}',
+  '{"context":{}}',
+  '{"context":{"targetingKey":"ann"}}',
+  '{"context":{"targetingKey":{"toString":1},"__proto__":1}}',
+  '{"context":{"targetingKey":1e300}}',
+  '{"context":{"targetingKey":"\\ud800\xff"}}',
+  `{"context":{"a":${"[".repeat(8_000)}${"]".repeat(8_000)}}}`,
+  `{"context":{"a":"${"a".repeat(20_000)}"}}`,
 ];
 
 /** A stream or a wait is left after this time. */
@@ -59,9 +80,13 @@ const patienceMs = 200;
 export function httpRubbish(port: number, random: Prng): Promise<string> {
   const some = (one: () => string): string[] => Array.from({ length: random.below(3) }, one);
   const query = some(() => random.pick(parameters) + random.pick(settings)).join("&");
-  const body = random.pick(bodies);
+  const isOfrep = random.below(3) === 0;
+  const body = random.pick(isOfrep ? contexts : bodies);
+  const target = isOfrep
+    ? `${random.pick(["POST", "POST", "POST", "GET", "OPTIONS"])} /v1/flags${random.pick(paths)}/ofrep/v1/${random.pick(flagRoutes)}`
+    : `${random.pick(methods)} /v1/znodes${random.pick(paths)}`;
   const head = [
-    `${random.pick(methods)} /v1/znodes${random.pick(paths)}?${query} HTTP/1.1`,
+    `${target}?${query} HTTP/1.1`,
     "Host: localhost",
     `Content-Length: ${body.length}`,
     ...some(() => `${random.pick(names)}: ${random.pick(values)}`),

@@ -27,7 +27,7 @@ console.log(
 );
 console.log(`connections closed: ${counts(closed)}`);
 console.log(`errors: ${counts(errors)}`);
-console.log(`answers of /v1/znodes: ${counts(statuses)}`);
+console.log(`answers of /v1/znodes and OFREP: ${counts(statuses)}`);
 console.log(`strangers who held what they could: ${counts(strangers)}`);
 console.log(
   `another client's get, p99: ${waitsMs.good.p99.toFixed(1)} ms beside good requests, ${waitsMs.rubbish.p99.toFixed(1)} ms beside rubbish`,

@@ -23,6 +23,7 @@ export interface ListenerOptions {
   readonly cluster: () => string;
   readonly salt: () => string;
   readonly origins: OriginList;
+  readonly advertised?: () => string;
   readonly submit: (input: Input) => void;
   readonly prover: CredentialProver;
   readonly entrance: Entrance;

@@ -1,5 +1,6 @@
-/** The description of `/v1/znodes` for tools, in OpenAPI 3.1. It follows SPEC.md, part N. */
+/** Describes `/v1/znodes` and OFREP for tools, in OpenAPI 3.1. It follows SPEC.md, part N. */
 import { errorCodes } from "@copse/protocol";
+import { ofrepPaths } from "../ofrep/ofrep-paths.ts";
 
 const text = { type: "string" } as const;
 
@@ -142,13 +143,13 @@ const refusal = {
 export const openapi: string = JSON.stringify({
   openapi: "3.1.0",
   info: {
-    title: "copse: znodes over HTTP",
+    title: "copse: znodes and feature flags over HTTP",
     version: "1",
     license: { name: "MIT", identifier: "MIT" },
   },
   servers: [{ url: "/" }],
   security: [{}, { token: [] }, { password: [] }],
-  paths: { "/v1/znodes/{path}": znode },
+  paths: { "/v1/znodes/{path}": znode, ...ofrepPaths },
   components: {
     schemas: { Refusal: refusal },
     securitySchemes: {

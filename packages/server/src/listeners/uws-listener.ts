@@ -23,6 +23,7 @@ import type { CompressedValues } from "../compression/compressed-values.ts";
 import { answerSafely } from "../http/failure.ts";
 import { upgradePaths } from "../http/http.ts";
 import { type HttpAnswer, type HttpExchange, hasContent } from "../http/http-exchange.ts";
+import { FlagRequests } from "../ofrep/flag-requests.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
 import { requestsFor } from "../over-http/routes.ts";
 import { ZnodeRequests } from "../over-http/znode-requests.ts";
@@ -57,6 +58,7 @@ export class UwsListener extends ClientSockets implements ClientListener {
   #listening: unknown = null;
   readonly #http: HttpConnections;
   readonly #znodes: ZnodeRequests;
+  readonly #flags: FlagRequests;
   #leaving = 0;
 
   /** @param values only for answers over HTTP */
@@ -66,6 +68,7 @@ export class UwsListener extends ClientSockets implements ClientListener {
     this.#uws = uws;
     this.#http = new HttpConnections(options, this);
     this.#znodes = new ZnodeRequests(options, this, values);
+    this.#flags = new FlagRequests(options, this);
     const { frameBytes } = options.limits;
     this.#app = uws.App();
     for (const path of upgradePaths)
@@ -195,7 +198,7 @@ export class UwsListener extends ClientSockets implements ClientListener {
     void answerSafely(exchange, logFailure, async () => {
       if (this.#http.isForAnotherMember(exchange)) return exchange.answer(passedOn);
       const { method, path, query } = exchange;
-      const plain = requestsFor(path, this.#http, this.#znodes);
+      const plain = requestsFor(path, this.#http, this.#znodes, this.#flags);
       if (plain !== null) return plain.answer(exchange);
       exchange.answer(await this.#options.http(method, `${path}?${query}`, exchange));
     });

@@ -1,4 +1,6 @@
 /** Which part of the server answers a plain HTTP request. */
+import { flagRouteOf } from "../ofrep/flag-call.ts";
+import type { FlagRequests } from "../ofrep/flag-requests.ts";
 import { type HttpConnections, httpEndpoint } from "./http-connections.ts";
 import { znodesEndpoint } from "./znode-call.ts";
 import type { ZnodeRequests } from "./znode-requests.ts";
@@ -8,7 +10,9 @@ export function requestsFor(
   path: string,
   connections: HttpConnections,
   znodes: ZnodeRequests,
-): HttpConnections | ZnodeRequests | null {
+  flags: FlagRequests,
+): HttpConnections | ZnodeRequests | FlagRequests | null {
   if (path === httpEndpoint) return connections;
-  return `${path}/`.startsWith(`${znodesEndpoint}/`) ? znodes : null;
+  if (`${path}/`.startsWith(`${znodesEndpoint}/`)) return znodes;
+  return flagRouteOf(path) === null ? null : flags;
 }

@@ -1,5 +1,5 @@
 /** The answers of `/v1/znodes`. Every error has the form of SPEC.md, N5. */
-import type { ErrorCode, Refusal } from "@copse/protocol";
+import { type ErrorCode, type Refusal, refuse } from "@copse/protocol";
 import { type HttpAnswer, type HttpExchange, hasContent } from "../http/http-exchange.ts";
 import type { Validator } from "./conditions.ts";
 
@@ -33,11 +33,8 @@ export const statuses: Readonly<Record<ErrorCode, number>> = {
   QUOTA_EXCEEDED: 507,
 };
 
-export const methods = "GET, HEAD, PUT, DELETE, OPTIONS";
-
 const headersByStatus: Readonly<Record<number, HeaderFields>> = {
   401: { "WWW-Authenticate": 'Bearer realm="copse", Basic realm="copse", charset="UTF-8"' },
-  405: { Allow: methods },
   415: { "Accept-Encoding": "identity" },
   429: { "Retry-After": "1" },
   503: { "Retry-After": "1" },
@@ -100,7 +97,17 @@ export class ZnodeAnswers {
     };
   }
 
-  get preflight(): HttpAnswer {
+  wrongMethod(allowed: readonly string[]): HttpAnswer {
+    const methods = allowed.join(", ");
+    const answer = this.refusal(
+      refuse("BAD_ARGUMENTS", `the method must be one of ${methods}`),
+      405,
+    );
+    return { ...answer, headers: { ...answer.headers, Allow: methods } };
+  }
+
+  preflight(allowed: readonly string[]): HttpAnswer {
+    const methods = allowed.join(", ");
     const headers = {
       ...this.headers,
       Allow: methods,

@@ -1,18 +1,14 @@
 /**
  * `/v1/znodes`: single znodes over plain HTTP (SPEC.md, part N). Each request is a client of its
  * own, with the rights and limits of every other, unless a kept body answers it.
- *
- * A page can point its own host name at a hub on loopback, and its GET then has no `Origin`. So the
- * host must be a name of this hub, unless the request has a credential that the hub verifies. A
- * password is none: any password makes an identity.
  */
-import { isIP } from "node:net";
 import { type Refusal, refuse } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { refusalFor } from "../http/failure.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
 import { AddressTurns } from "./address-turns.ts";
+import { admit, connectionRefusal } from "./admission.ts";
 import { InnerClient } from "./inner-client.ts";
 import {
   type InnerSockets,
@@ -20,7 +16,7 @@ import {
   systemRequestClock,
   type ZnodeHost,
 } from "./ports.ts";
-import { isAnonymous, methods, statuses, ZnodeAnswers } from "./znode-answers.ts";
+import { isAnonymous, statuses, type ZnodeAnswers } from "./znode-answers.ts";
 import { callOf, type ZnodeCall } from "./znode-call.ts";
 import { type ZnodeRead, ZnodeReads } from "./znode-reads.ts";
 import { ZnodeStream } from "./znode-stream.ts";
@@ -29,19 +25,7 @@ import { deleteZnode, putZnode } from "./znode-writes.ts";
 /** A write's session lives as long as its request, and this long after the end of its member. */
 const sessionMs = 10_000;
 
-/** Refusals at the entrance, by their status. */
-const atEntrance = {
-  403: refuse("NO_AUTH", "this origin or certificate is not accepted"),
-  405: refuse("BAD_ARGUMENTS", `the method must be one of ${methods}`),
-  415: refuse("BAD_ARGUMENTS", "Content-Encoding is not supported: send the value as it is"),
-  421: refuse("NO_AUTH", "Host is no name of this hub: add it with --origin, or send a token"),
-  429: refuse("THROTTLED", "this address has too many connections"),
-  503: refuse("UNAVAILABLE", "this member accepts no more connections now"),
-} as const;
-
-const knownMethods = methods.split(", ");
-
-type EntranceStatus = keyof typeof atEntrance;
+const methods = ["GET", "HEAD", "PUT", "DELETE", "OPTIONS"];
 
 export class ZnodeRequests {
   readonly #options: ZnodeHost;
@@ -65,18 +49,8 @@ export class ZnodeRequests {
 
   async answer(exchange: HttpExchange): Promise<void> {
     const { method } = exchange;
-    const certificate = exchange.certificate();
-    const isAllowed = this.#options.origins.allows(
-      exchange.header("origin"),
-      false,
-      exchange.header("host"),
-    );
-    const answers = new ZnodeAnswers(exchange, isAllowed);
-    const status = isAllowed
-      ? this.#entranceStatus(exchange, certificate)
-      : this.#options.entrance.refused("origin", 403, exchange.address, exchange.header("origin"));
-    if (status !== null) return exchange.answer(answers.refusal(atEntrance[status], status));
-    if (method === "OPTIONS") return exchange.answer(answers.preflight);
+    const answers = admit(exchange, this.#options, methods);
+    if (answers === null) return;
     const isWrite = method === "PUT" || method === "DELETE";
     let call: ZnodeCall;
     try {
@@ -90,14 +64,10 @@ export class ZnodeRequests {
       if (turn !== null) await turn;
       if (!entrance.isShut && this.#reads.answerKept({ call, exchange, answers })) return;
     }
-    const full = entrance.refusal(exchange.address)?.status;
-    if (full !== undefined) return exchange.answer(answers.refusal(atEntrance[full], full));
-    const client = new InnerClient(
-      this.#sockets,
-      exchange,
-      certificate as Proof | null,
-      this.#clock,
-    );
+    const full = connectionRefusal(exchange, this.#options, answers);
+    if (full !== null) return exchange.answer(full);
+    const certificate = exchange.certificate() as Proof | null;
+    const client = new InnerClient(this.#sockets, exchange, certificate, this.#clock);
     let outcome: HttpAnswer | Refusal | "streaming";
     try {
       outcome = await this.#serve(call, exchange, client, answers);
@@ -110,32 +80,6 @@ export class ZnodeRequests {
     exchange.answer(answer, () => (isWrite ? undefined : client.close()));
     client.used();
     if (isWrite) void client.ask("close", {}).then(() => client.close());
-  }
-
-  #entranceStatus(
-    exchange: HttpExchange,
-    certificate: Proof | "wrong" | null,
-  ): EntranceStatus | null {
-    const { origins, entrance } = this.#options;
-    const { method } = exchange;
-    if (certificate === "wrong") return entrance.refused("certificate", 403, exchange.address);
-    const host = (exchange.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
-    // The connect refuses a token that the hub can't verify. A preflight has none, and reads
-    // nothing.
-    const isVerified =
-      certificate !== null || /^bearer /i.test(exchange.header("authorization") ?? "");
-    const isOurs =
-      isIP(host.replace(/^\[|\]$/g, "")) !== 0 ||
-      /(^|\.)localhost$/.test(host) ||
-      origins.allows(`https://${host}`) ||
-      origins.allows(`https://${exchange.header("host")}`) ||
-      origins.allows(`http://${exchange.header("host")}`);
-    if (!isOurs && !isVerified && method !== "OPTIONS")
-      return entrance.refused("origin", 421, exchange.address, host);
-    if (!knownMethods.includes(method)) return 405;
-    if (method === "PUT" && !/^(identity)?$/i.test(exchange.header("content-encoding") ?? ""))
-      return 415;
-    return null;
   }
 
   async #serve(

@@ -24,7 +24,26 @@ const beatMs = 15_000;
  */
 const streamUnitsMax = 8_388_608;
 
+/** The text of each event. */
+export interface StreamForm {
+  /** False if `data` ignores the znode's data. */
+  readonly hasData: boolean;
+  data(mzxid: number, shown: ShownData): string;
+  deleted(zxid: number): string;
+}
+
+const valueForm: StreamForm = {
+  hasData: true,
+  data: (mzxid, { data = "", data64 }) => {
+    const event = data64 === undefined ? "" : "event: bytes\n";
+    const lines = (data64 ?? data).split(/\r\n|\r|\n/).map((line) => `data: ${line}\n`);
+    return `id: ${mzxid}\n${event}${lines.join("")}\n`;
+  },
+  deleted: (zxid) => `id: ${zxid}\nevent: deleted\ndata:\n\n`,
+};
+
 export class ZnodeStream {
+  readonly #form: StreamForm;
   readonly #exchange: HttpExchange;
   readonly #client: InnerClient;
   #path = "/";
@@ -34,7 +53,8 @@ export class ZnodeStream {
   /** What the client has: the mzxid of data, or null if that is not known. */
   #shown: number | "deleted" | null = null;
 
-  constructor(exchange: HttpExchange, client: InnerClient) {
+  constructor(exchange: HttpExchange, client: InnerClient, form: StreamForm = valueForm) {
+    this.#form = form;
     this.#exchange = exchange;
     this.#client = client;
   }
@@ -45,7 +65,8 @@ export class ZnodeStream {
     this.#path = path;
     this.#exchange.delay(0, () => client.close());
     const since = await this.#resumedAt();
-    const reply = await client.ask("subscribe", { path, scope: "node", since });
+    const data = this.#form.hasData;
+    const reply = await client.ask("subscribe", { path, scope: "node", since, data });
     if (reply.error !== undefined) return reply.error;
     // Its reply follows all missed changes, and it is refused if the client may not read the znode.
     const present = await client.ask(reply.resumed ? "get" : "exists", { path });
@@ -109,18 +130,16 @@ export class ZnodeStream {
     }
   }
 
-  #showData(mzxid: number, { data = "", data64 }: ShownData): void {
+  #showData(mzxid: number, shown: ShownData): void {
     if (this.#shown === mzxid) return;
     this.#shown = mzxid;
-    const event = data64 === undefined ? "" : "event: bytes\n";
-    const lines = (data64 ?? data).split(/\r\n|\r|\n/).map((line) => `data: ${line}\n`);
-    this.#write(`id: ${mzxid}\n${event}${lines.join("")}\n`);
+    this.#write(this.#form.data(mzxid, shown));
   }
 
   #showDeleted(zxid: number): void {
     if (this.#shown === "deleted") return;
     this.#shown = "deleted";
-    this.#write(`id: ${zxid}\nevent: deleted\ndata:\n\n`);
+    this.#write(this.#form.deleted(zxid));
   }
 
   /** An `EventSource` connects again, gets 403, and gives up. */
