@@ -1,6 +1,14 @@
 /** What the hub remembers of `apply`, with the roles of `copse init`. */
-import { readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { join, relative } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { startHub } from "@copse/hub";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -242,6 +250,52 @@ it("never applies a file that git ignores, unless it ignores the whole folder", 
   expect([await dataAt(to), await dataAt(`${to}/db.local`)]).toEqual([null, undefined]);
   await as("deployer", "apply", join(repository.top, "dist"), "--to", to);
   expect(await dataAt(`${to}/b`)).toBe("2");
+});
+
+describe("never applies a file that git ignores", () => {
+  const files = { "../.gitignore": ".env\n*.local.yaml\n", "a.txt": "1" };
+  const secrets = {
+    ".env": "KEY=secret",
+    "db.local.yaml": "key: secret",
+    "deep/x.local.yaml": "a: secret",
+  };
+  async function expectOnlyTracked(folder: string): Promise<void> {
+    const to = `/config/site-${++count}`;
+    const err = expect.stringContaining("db.local.yaml: git ignores it");
+    expect(await as("deployer", "apply", folder, "--to", to)).toMatchObject({ code: 0, err });
+    expect(await dataAt(`${to}/shared/a`)).toBe("1");
+    expect((await as("admin", "export", to)).out).not.toContain("secret");
+  }
+
+  it("behind a link in the same repository", async () => {
+    const { top, folder } = new Repository({ ...files, ...secrets });
+    mkdirSync(join(top, "site"));
+    symlinkSync(folder, join(top, "site/shared"));
+    symlinkSync(join(folder, ".env"), join(top, "site/keys.env"));
+    await expectOnlyTracked(join(top, "site"));
+  });
+
+  it("behind a link from a folder outside git", async () => {
+    const outside = temporaryFolder("outside");
+    symlinkSync(new Repository({ ...files, ...secrets }).folder, join(outside, "shared"));
+    await expectOnlyTracked(outside);
+  });
+
+  it("in a submodule", async () => {
+    const inner = new Repository({ "../.gitignore": ".env\n*.local.yaml\n", "../a.txt": "1" });
+    const outer = new Repository({ "b.txt": "2" });
+    const shared = join(outer.folder, "shared");
+    outer.git(
+      "-c",
+      "protocol.file.allow=always",
+      "submodule",
+      "add",
+      inner.top,
+      relative(outer.top, shared),
+    );
+    outer.commit({ "shared/.env": "KEY=secret", "shared/db.local.yaml": "key: secret" });
+    await expectOnlyTracked(outer.folder);
+  });
 });
 
 it("fails if it may not store a schema, except in a reader's dry run", async () => {
