@@ -47,7 +47,9 @@ export async function turnHistoryOff(copse: Copse, path: string): Promise<void> 
   const own = await policyAt(copse, path);
   const isCovered = ((await limitsAbove(copse, path)) ?? { versions: 0 }).versions !== 0;
   if (own?.settings == null) {
-    const hint = isCovered ? `; to exclude it: copse history on ${path} --versions 0` : "";
+    const hint = isCovered
+      ? `; to exclude it: copse history on ${shellWord(path)} --versions 0`
+      : "";
     throw new CopseError("NO_NODE", `the history was not turned on at ${path}${hint}`, {
       path: at,
     });
@@ -58,7 +60,8 @@ export async function turnHistoryOff(copse: Copse, path: string): Promise<void> 
   else if (hasChildren) await copse.set(at, null, { version });
   else await copse.delete(at, { version });
   if (settings.schema !== undefined) note(`its schemas still apply: they are in ${at}`);
-  if (hasChildren) note(`subtrees with their own settings keep them: copse tree ${at} --data`);
+  if (hasChildren)
+    note(`subtrees with their own settings keep them: copse tree ${shellWord(at)} --data`);
 }
 
 /** False if the policy may not be read. */
@@ -74,7 +77,7 @@ export async function missingHistoryOf(
   policy: string | null,
 ): Promise<string | null> {
   const isOff = policy === null || (await isHistoryOff(copse, policy));
-  return isOff ? `no history is kept here; to keep one: copse history on ${path}` : null;
+  return isOff ? `no history is kept here; to keep one: copse history on ${shellWord(path)}` : null;
 }
 
 /** Returns the zxid at which the policy was created, or 0 if it may not be read. */

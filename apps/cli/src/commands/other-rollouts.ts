@@ -8,7 +8,7 @@
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { canaryName, type RunningRollout, rollouts } from "@copse/client/subscribers";
 import type { RestorePlan } from "@copse/client/subtree-restore";
-import { applierName, note } from "../terminal.ts";
+import { applierName, note, shellWord } from "../terminal.ts";
 import { nameOf } from "./subscribers.ts";
 
 const rolloutRoot = "/copse/rollout";
@@ -56,7 +56,10 @@ export async function settleRollouts(
     } else if (isSpecified(path) && author?.name?.startsWith(applierName)) {
       if (flags.dryRun !== true) await withdraw(copse, path, startedAt);
       note(`this ${ends} ${rollout}: the folder does not have its value`);
-    } else note(`warning: ${rollout} goes on, and may change it; copse withdraw ${path} ends it`);
+    } else
+      note(
+        `warning: ${rollout} goes on, and may change it; copse withdraw ${shellWord(path)} ends it`,
+      );
   }
 }
 

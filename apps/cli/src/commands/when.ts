@@ -2,11 +2,13 @@
  * Moments as people type them, and as `history` prints them. A printed time selects the state of
  * its line: whole seconds mean the end of that second.
  */
+
 import type { Copse } from "@copse/client";
 import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
 import { missingHistoryOf } from "../history-policy.ts";
+import { shellWord } from "../terminal.ts";
 
 const secondMs = 1_000;
 
@@ -79,6 +81,8 @@ async function zxidOfVersion(copse: Copse, path: string, version: number): Promi
   if (replaced !== undefined) return replaced.zxid - 1;
   const missing = await missingHistoryOf(copse, path, policy);
   const why =
-    missing === null ? `; copse history ${path} lists what is kept` : `, because ${missing}`;
+    missing === null
+      ? `; copse history ${shellWord(path)} lists what is kept`
+      : `, because ${missing}`;
   throw new UsageError(`${path} has no version ${version} in its history${why}`);
 }

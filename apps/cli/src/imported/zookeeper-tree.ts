@@ -7,7 +7,7 @@ import type { CarriedZnode } from "@copse/client/subtree";
 import { quotaIn, readDataFiles, type SourceZnode, ZookeeperSource } from "@copse/zookeeper";
 import { textOfAclItem } from "../acl-text.ts";
 import { UsageError } from "../exit-code.ts";
-import { note, progress } from "../terminal.ts";
+import { note, progress, shellWord } from "../terminal.ts";
 import { noteNeededSettings } from "./needed-settings.ts";
 
 export interface SourceFlags {
@@ -114,14 +114,16 @@ export function noteUnimported({ top, znodes, quotas }: ZookeeperTree, to: strin
   const acl = znodes.find(({ path }) => path === "/")?.acl;
   if (acl?.some(({ scheme, perms }) => scheme === "world" && perms.length === 5) === false)
     note(
-      `left out the ACL of the root. To set it: copse setacl ${to} ${grantsOf(acl).map(textOfAclItem).join(" ")}`,
+      `left out the ACL of the root. To set it: copse setacl ${shellWord(to)} ${grantsOf(acl).map(textOfAclItem).join(" ")}`,
     );
   for (const [limited, quota] of quotas) {
     const flags = Object.entries(JSON.parse(quota) as object).map(
       ([name, bound]) => ` --${name.replace(/[A-Z]/, "-$&").toLowerCase()} ${bound}`,
     );
     const path = absolutePath(to, relativePath(top, limited));
-    note(`left out the quota of ${limited}. To set it: copse quota set ${path}${flags.join("")}`);
+    note(
+      `left out the quota of ${limited}. To set it: copse quota set ${shellWord(path)}${flags.join("")}`,
+    );
   }
   note(
     "versions, times and zxids begin anew, which breaks programs that remember them, and fencing tokens. A new hub can keep them: copse import --from SOURCE --data DIR",
