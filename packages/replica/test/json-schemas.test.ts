@@ -111,6 +111,8 @@ describe("a schema", () => {
     [{ $schema: "https://example.org/own" }, /^\/\$schema must name draft-04/],
     [{ allOf: [{ $ref: "#" }] }, /is recursive without descending/],
     [{ patternProperties: { "a(?=b)": true } }, /^\/patternProperties\/a\(\?=b\) has look-around/],
+    [{ pattern: "^(?i)a(?=b)" }, /^\/pattern has look-around/],
+    [{ pattern: "^a(?=b(?!c))" }, /^\/pattern has look-around/],
     [{ pattern: "(?<a>x)\\k<a>" }, /^\/pattern has a back-reference/],
     [{ pattern: "(" }, /^\/pattern is no pattern/],
     [JSON.parse(`${'{"not":'.repeat(1_500)}{}${"}".repeat(1_500)}`), /deeper than 1000 schemas$/],
@@ -156,6 +158,9 @@ describe("a pattern", () => {
   const start = fc.oneof(
     fc.constant(""),
     fc.tuple(sequence, sequence).map(([one, other]) => `^(?!${one})(?=${other})`),
+    fc
+      .tuple(sequence, sequence, sequence)
+      .map(([one, two, three]) => `^${one}(?:(?=${two})|b(?!${three})a?)+`),
   );
   const text = fc.string({
     unit: fc.constantFrom(..."aab1 -.\n\r\b\u00a0\u2028é😀"),
@@ -185,6 +190,7 @@ describe("a check", () => {
   it.each([
     [{ contains: { anyOf: consts } }, () => list(100_000, () => -1), steps],
     [{ pattern: "(a|aa){500}b" }, () => "a".repeat(1e6), steps],
+    [{ pattern: "^a*(?=.*b)" }, () => "a".repeat(1e6), steps],
     [
       { allOf: [{ items: { $ref: "#" } }, { items: { $ref: "#" } }] },
       () => JSON.parse("[".repeat(40) + "]".repeat(40)),

@@ -35,21 +35,40 @@ function* tokensOf(source: string): Generator<PatternToken> {
   }
 }
 
+export interface LookAhead {
+  /** Of the empty group that stands in its place. */
+  readonly name: string;
+  readonly source: string;
+  /** False for `(?!…)`. */
+  readonly isWanted: boolean;
+}
+
 /**
- * Splits `^(?!a)(?=b)c` into patterns that must or must not match: `^a`, `^b` and `^c`. Each
- * look-ahead at the start is tried once, so the time stays linear. zod writes them for `email`.
+ * Takes the look-aheads out of a pattern that begins with `^`, as zod writes them for `email` and
+ * `duration`. In any other pattern they would be tried at every character, so they stay, and are
+ * refused. So do those after a flag such as `(?i)`, which they would lose.
  */
-export function splitLookAheads(source: string): (readonly [source: string, isWanted: boolean])[] {
-  const outer = [...tokensOf(source)].filter(({ depth, isInClass }) => depth === 0 && !isInClass);
-  if (outer[0]?.text !== "^" || outer.some(({ text }) => text === "|")) return [[source, true]];
-  const pieces: (readonly [string, boolean])[] = [];
-  let rest = 1;
-  for (let at = 1; /^\(\?[=!]$/.test(outer[at]?.text ?? "") && at + 1 < outer.length; at += 2) {
-    const { text, index } = outer[at]!;
-    rest = outer[at + 1]!.index + 1;
-    pieces.push([`^(?:${source.slice(index + text.length, rest - 1)})`, text === "(?="]);
+export function splitLookAheads(source: string): { rest: string; lookAheads: LookAhead[] } {
+  const all = [...tokensOf(source)].filter(({ isInClass }) => !isInClass);
+  const lookAheads: LookAhead[] = [];
+  if (all[0]?.text !== "^" || all.some(({ text, depth }) => text === "|" && depth === 0))
+    return { rest: source, lookAheads };
+  let [rest, from] = ["", 0];
+  let open: PatternToken | null = null;
+  for (const token of all) {
+    const { text, index, depth } = token;
+    if (open === null) {
+      if (text === "(" && /^\(\?[imsU-]/.test(source.slice(index, index + 3))) break;
+      if (/^\(\?[=!]$/.test(text)) open = token;
+    } else if (text === ")" && depth === open.depth) {
+      const name = `copseLookAhead${lookAheads.length}`;
+      const inner = source.slice(open.index + open.text.length, index);
+      lookAheads.push({ name, source: inner, isWanted: open.text === "(?=" });
+      rest += `${source.slice(from, open.index)}(?<${name}>)`;
+      [from, open] = [index + 1, null];
+    }
   }
-  return [...pieces, [pieces.length === 0 ? source : `^(?:${source.slice(rest)})`, true]];
+  return { rest: rest + source.slice(from), lookAheads };
 }
 
 /** The characters and classes of a pattern once its counts are written out. */
@@ -78,7 +97,10 @@ export function* inRe2Syntax(
   const pattern = new CountedPattern();
   for (const { text, isInClass } of tokensOf(source)) {
     if (!isInClass && /^\(\?<?[=!]$/.test(text))
-      return { fault: "has look-around, which is supported only as look-ahead right after ^" };
+      return {
+        fault:
+          "has look-around, which is supported only as look-ahead in a pattern that begins with ^",
+      };
     if (!isInClass && /^\\([1-9]|k<)$/.test(text))
       return { fault: "has a back-reference, which can't be checked in linear time" };
     const ranges = /^\\([sS]$|[pP]\{)/.test(text) ? yield* rangesOf(text) : null;

@@ -3,7 +3,8 @@
  *
  * re2js compiles a pattern into an automaton. Its own matcher can't pause, and a long string would
  * take a whole turn, so this file runs the automaton: it follows all possible states at once, one
- * character after the other (Thompson's algorithm).
+ * character after the other (Thompson's algorithm). A look-ahead is an automaton of its own, which
+ * runs wherever it is reached. Only that can take more than linear time, within the limit of work.
  *
  * Validation messages are taken from Ajv (MIT): see THIRD-PARTY-NOTICES.md.
  */
@@ -25,6 +26,12 @@ interface Automaton {
   readonly start: number;
   /** The conditions that hold wherever a match begins. */
   startCond(): number;
+}
+
+interface CompiledPattern {
+  readonly automaton: Automaton;
+  /** By the argument of the `capture` instruction that stands for each. */
+  readonly lookAheads?: ReadonlyMap<number, CompiledPattern & { readonly isWanted: boolean }>;
 }
 
 const op = {
@@ -57,42 +64,61 @@ const statesPerYield = 1_024;
 
 /** Returns the fault if the pattern can't be matched in linear time, or is none. */
 export function* compilePattern(source: string): Pausing<Pattern | string> {
-  const conditions: (readonly [Automaton, isWanted: boolean])[] = [];
-  for (const [piece, isWanted] of splitLookAheads(source)) {
-    const translated = yield* inRe2Syntax(piece);
-    if ("fault" in translated) return translated.fault;
-    try {
-      const compiled = RE2JS.compile(RE2JS.translateRegExp(translated.source));
-      conditions.push([compiled.re2().prog as unknown as Automaton, isWanted]);
-    } catch (error) {
-      if (error instanceof RE2JSException) return `is no pattern: ${error.message.slice(0, 150)}`;
-      throw error;
-    }
-    yield;
+  const split = splitLookAheads(source);
+  const outer = yield* compiled(split.rest);
+  if (typeof outer === "string") return outer;
+  const groups = outer.namedGroups() as Readonly<Record<string, number>>;
+  const lookAheads = new Map<number, CompiledPattern & { readonly isWanted: boolean }>();
+  for (const { name, source: inner, isWanted } of split.lookAheads) {
+    const own = yield* compiled(inner);
+    if (typeof own === "string") return own;
+    lookAheads.set(2 * groups[name]!, { automaton: automatonOf(own), isWanted });
   }
+  const pattern = { automaton: automatonOf(outer), lookAheads };
   return {
-    *test(text, effort) {
-      for (const [automaton, isWanted] of conditions)
-        if ((yield* matches(automaton, text, effort)) !== isWanted) return false;
-      return true;
-    },
+    test: (text, effort) => matches(pattern, text, effort),
     failure: failure(`must match pattern "${source}"`),
   };
 }
 
-function* matches(automaton: Automaton, text: string, effort: SchemaEffort): SchemaTask<boolean> {
+function* compiled(source: string): Pausing<RE2JS | string> {
+  const translated = yield* inRe2Syntax(source);
+  if ("fault" in translated) return translated.fault;
+  let made: RE2JS;
+  try {
+    made = RE2JS.compile(RE2JS.translateRegExp(translated.source));
+  } catch (error) {
+    if (error instanceof RE2JSException) return `is no pattern: ${error.message.slice(0, 150)}`;
+    throw error;
+  }
+  yield;
+  return made;
+}
+
+function automatonOf(made: RE2JS): Automaton {
+  return made.re2().prog as unknown as Automaton;
+}
+
+/** @param from the only position at which the match may begin */
+function* matches(
+  { automaton, lookAheads }: CompiledPattern,
+  text: string,
+  effort: SchemaEffort,
+  from?: number,
+): SchemaTask<boolean> {
   const { inst, start } = automaton;
-  const isAnchored = (automaton.startCond() & at.textStart) !== 0;
+  const first = from ?? 0;
+  const isAnchored = from !== undefined || (automaton.startCond() & at.textStart) !== 0;
   /** For each state, one more than the position at which it was last reached. */
   const reachedAt = new Array<number>(inst.length).fill(0);
   effort.steps += 4 + inst.length / 64;
   let states: number[] = [];
   let following: number[] = [];
-  let before = outside;
+  let before = first === 0 ? outside : text.charCodeAt(first - 1);
   let visited = 0;
-  for (let position = 0; ; ) {
+  for (let position = first; ; ) {
     const next = text.codePointAt(position) ?? outside;
-    if (position === 0 || !isAnchored) states.push(start);
+    if (position === first || !isAnchored) states.push(start);
     for (let state = states.pop(); state !== undefined; state = states.pop()) {
       if (reachedAt[state] === position + 1) continue;
       reachedAt[state] = position + 1;
@@ -106,7 +132,15 @@ function* matches(automaton: Automaton, text: string, effort: SchemaEffort): Sch
         case op.altMatch:
           states.push(instruction.out, instruction.arg);
           break;
-        case op.capture:
+        case op.capture: {
+          const ahead = lookAheads?.get(instruction.arg);
+          if (ahead !== undefined) {
+            yield;
+            if ((yield* matches(ahead, text, effort, position)) !== ahead.isWanted) break;
+          }
+          states.push(instruction.out);
+          break;
+        }
         case op.nop:
           states.push(instruction.out);
           break;
