@@ -361,6 +361,24 @@ describe("edit", () => {
     ["stores that assignment", { on: false }, edit((d: Any) => (d.on = true)), { on: true }],
     ["refuses a part as the result", { db: {} }, edit((d: Any) => (d.db ??= {})), "TypeError"],
     ["refuses null as the result", { db: null }, edit((d: Any) => (d.db = null)), "TypeError"],
+    [
+      "refuses a function that only returns false",
+      { on: false },
+      edit((_: Any) => false),
+      "TypeError",
+    ],
+    [
+      "ignores an assignment of the same false",
+      { on: false },
+      edit((d: Any) => (d.on = false)),
+      { on: false },
+    ],
+    [
+      "stores a draft that is returned",
+      { on: false },
+      edit((d: Any) => Object.assign(d, { on: true })),
+      { on: true },
+    ],
     ["stores a new value", [1, 2], edit((d: Any) => d.slice(1)), [2]],
     ["stores a new number", 1, edit((count: Any) => count + 1), 2],
   ]);
