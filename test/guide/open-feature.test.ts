@@ -337,3 +337,19 @@ it.each([
   const { errorMessage } = await OpenFeature.getClient().getBooleanDetails("flag", false);
   expect(errorMessage).toMatch(message);
 });
+
+it("emits READY or ERROR itself, before `initialize` ends", async () => {
+  await copse.create("/hidden", "{}", { acl: [{ scheme: "token", id: "a:b", perms: ["read"] }] });
+  const told: string[] = [];
+  for (const path of ["/flags", "/hidden"]) {
+    const provider = new CopseProvider(copse, path);
+    for (const event of [ProviderEvents.Ready, ProviderEvents.Error])
+      provider.events.addHandler(event, () => void told.push(event));
+    await provider.initialize().then(
+      () => told.push("resolved"),
+      () => told.push("rejected"),
+    );
+    await provider.onClose();
+  }
+  expect(told).toEqual(["PROVIDER_READY", "resolved", "PROVIDER_ERROR", "rejected"]);
+});

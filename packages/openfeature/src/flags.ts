@@ -132,15 +132,19 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     };
     const { promise, cancel } = this.#late();
     let concluded = Occasion.Ready;
+    let details: { readonly message: string } | undefined;
     try {
       await Promise.race([store.ready(), promise]);
     } catch (error) {
       // The kept flags serve until the hub answers.
       if (store.status === "cached") return;
       concluded = Occasion.Error;
+      details = { message: (error as Error).message };
       throw error;
     } finally {
       cancel();
+      // The specification wants the event before this call ends.
+      if (told !== concluded) this.events.emit(concluded, details);
       // The SDK sets a status of its own when this call ends, so the true status must come later.
       cancelLook = copse.clock.after(0, () => {
         [isStarting, told] = [false, concluded];
