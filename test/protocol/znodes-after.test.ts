@@ -197,3 +197,17 @@ it("[N11] the first eight requests of an address don't wait for a turn", async (
   expect(waits.findIndex((wait) => wait !== null)).toBe(8);
   await waits[8];
 });
+
+it.each([
+  ["follow", true],
+  ["deny", undefined],
+] as const)(
+  "[P7] with anonymous %s, explain says of an open znode that public is %s",
+  async (anonymous, expected) => {
+    const hub = await startHub({ ...forVisitors, anonymous });
+    const admin = await connect(hub.url, asSuper);
+    onTestFinished(() => admin.close().then(hub.destroy));
+    await admin.create("/open");
+    expect((await admin.explain("/open", "read")).public).toBe(expected);
+  },
+);

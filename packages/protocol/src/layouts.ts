@@ -12,7 +12,7 @@ export * from "./layouts/clients.ts";
 export * from "./layouts/cron.ts";
 export * from "./layouts/fallbacks.ts";
 export { fieldsOf, isFields, type JsonFields, jsonIn } from "./layouts/fields.ts";
-export * from "./layouts/flag-faults.ts";
+export { flagFaultOf } from "./layouts/flag-faults.ts";
 export * from "./layouts/flag-values.ts";
 export * from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
