@@ -8,6 +8,7 @@ import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
 import { missingHistoryOf } from "../history-policy.ts";
+import { shellWord } from "../terminal.ts";
 
 const wanted = "a zxid, a time such as 2026-12-31T18:00, how long ago (10m, 2h, 3d), or v3";
 
@@ -75,6 +76,8 @@ async function zxidOfVersion(copse: Copse, path: string, version: number): Promi
   if (replaced !== undefined) return replaced.zxid - 1;
   const missing = await missingHistoryOf(copse, path, policy);
   const why =
-    missing === null ? `; copse history ${path} lists what is kept` : `, because ${missing}`;
+    missing === null
+      ? `; copse history ${shellWord(path)} lists what is kept`
+      : `, because ${missing}`;
   throw new UsageError(`${path} has no version ${version} in its history${why}`);
 }
