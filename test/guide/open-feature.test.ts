@@ -353,3 +353,23 @@ it("emits READY or ERROR itself, before `initialize` ends", async () => {
   }
   expect(told).toEqual(["PROVIDER_READY", "resolved", "PROVIDER_ERROR", "rejected"]);
 });
+
+it.each([
+  ["READY", "/flags", ProviderEvents.Ready, BrowserEvents.Ready],
+  ["ERROR", "/hidden", ProviderEvents.Error, BrowserEvents.Error],
+] as const)("a handler of %s runs once at the start", async (_, path, onServers, inBrowsers) => {
+  await copse.create("/hidden", "{}", { acl: [{ scheme: "token", id: "a:b", perms: ["read"] }] });
+  const told: string[] = [];
+  const domain = `once ${path}`;
+  const [server, web] = [new CopseProvider(copse, path), new WebProvider(copse, path)];
+  const started = [
+    OpenFeature.setProviderAndWait(domain, server),
+    InBrowsers.setProviderAndWait(domain, web),
+  ];
+  OpenFeature.getClient(domain).addHandler(onServers, () => void told.push("server"));
+  InBrowsers.getClient(domain).addHandler(inBrowsers, () => void told.push("web"));
+  await Promise.allSettled(started);
+  // The providers look at their status again in a timer.
+  await new Promise<void>((resolve) => copse.clock.after(0, resolve));
+  expect(told.sort()).toEqual(["server", "web"]);
+});

@@ -5,6 +5,7 @@
  * Invariants:
  * - Flags from `hydrated` or a cache are used as soon as the provider is set.
  * - Once it is known that the flags are not current, the status is STALE, or ERROR without flags.
+ * - Each handler hears of the start once, from the provider or from the SDK.
  */
 
 import {
@@ -96,6 +97,11 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
   async initialize(): Promise<void> {
     const [copse, store] = [this.#copse, this.#store];
     const outages = reportOutages(copse, `the flag provider ${this.#path}`, this.#onError);
+    // An SDK adds its handlers after this call has begun, and tells them of the call's end itself.
+    const early = [
+      ...this.events.getHandlers(Occasion.Ready),
+      ...this.events.getHandlers(Occasion.Error),
+    ];
     let known: FlagSet | null = null;
     let told: Occasion | null = null;
     let isStarting = true;
@@ -144,7 +150,8 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     } finally {
       cancel();
       // The specification wants the event before this call ends.
-      if (told !== concluded) this.events.emit(concluded, details);
+      for (const handler of this.events.getHandlers(concluded))
+        if (told !== concluded && early.includes(handler)) handler(details as never);
       // The SDK sets a status of its own when this call ends, so the true status must come later.
       cancelLook = copse.clock.after(0, () => {
         [isStarting, told] = [false, concluded];
