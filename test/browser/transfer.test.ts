@@ -197,6 +197,19 @@ it("copies the value of the moment, and repeats a dry run that lacks a znode", a
   await end(opened);
 });
 
+it("names the parents that a copy creates", async () => {
+  const opened = await open("overview");
+  const { page } = opened;
+  await choose(page, "/config/flags", "Copy to …");
+  await dryRun(page, "/config/eu/west/flags");
+  const created = await page.getByRole("group", { name: "To create" }).textContent();
+  expect(created).toBe("/config/eu\n/config/eu/west\n/config/eu/west/flags");
+  await inspect(page, "parents");
+  await confirm(page, "Copy");
+  expect(await exported("/config/eu/west/flags")).toBe(await exported("/config/flags"));
+  await end(opened);
+});
+
 it("says who can read more afterwards, by rules or by an ACL", async () => {
   await team.admin.create("/config/closed", "x", { acl: admins });
   const opened = await open("overview", "admin");

@@ -145,7 +145,7 @@ export class TransferDialog extends ModalDialog {
         html`<option value=${value} ?selected=${value === this.conflict}>${title}</option>`,
     )}</select></label>`;
     return html`<p>
-        ${countOf(znodes.length, "znode")} to <code>${spelledOut(top)}</code>: ${numberOf(created.length)} to create, ${numberOf(present.length)} exist already.
+        ${countOf(znodes.length, "znode")} to <code>${spelledOut(top)}</code>: ${numberOf(znodes.length - present.length)} to create, ${numberOf(present.length)} exist already.
         ${what === "move" ? "Then the old ones are deleted, unless they have changed in the meantime." : ""}
       </p>
       ${listOf("To create", created)}${listOf("Existing", present)}

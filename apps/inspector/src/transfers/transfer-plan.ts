@@ -3,7 +3,7 @@ import { parseImport, withParents } from "@copse/analysis/import-lines";
 import { maySetCounters, readExport, refuseForeignPasswords } from "@copse/analysis/transfer";
 import { type AclItem, type Copse, isCopseError } from "@copse/client";
 import { inBatches, patiently } from "@copse/client/internal";
-import { absolutePath, joinPath } from "@copse/client/path";
+import { absolutePath, joinPath, parentOf } from "@copse/client/path";
 import { beginnings, type CarriedZnode, type SubtreeContents } from "@copse/client/subtree";
 import { decodeText } from "@copse/client/subtree-text";
 import { spelledOut } from "../parts/names.ts";
@@ -131,7 +131,19 @@ async function completed(
       : fresh.length === 0
         ? []
         : await exposureOf(copse, { source, top, znodes: fresh, replaced });
-  return { ...plan, created: paths.filter(isNew), present, exposure: { skip, overwrite } };
+  const created = [...(await absentAbove(copse, paths[0] ?? "/")), ...paths.filter(isNew)];
+  return { ...plan, created, present, exposure: { skip, overwrite } };
+}
+
+/** The ancestors that a write of this path creates, parents first. */
+async function absentAbove(copse: Copse, path: string): Promise<readonly string[]> {
+  if (path === "/") return [];
+  const parent = parentOf(path);
+  // A client may create znodes below a folder that it may not read.
+  const stat = await patiently(() => copse.exists(parent)).catch((error: unknown) => {
+    if (!isCopseError(error, "NO_AUTH")) throw error;
+  });
+  return stat === null ? [...(await absentAbove(copse, parent)), parent] : [];
 }
 
 async function presentOf(copse: Copse, paths: readonly string[]): Promise<readonly string[]> {
