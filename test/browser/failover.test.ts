@@ -9,6 +9,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { copse, copseWith, freePort, killAll, Process, until } from "../support/processes.ts";
 import { proxyCommand } from "../support/proxy-programs.ts";
+import { inspect } from "../support/team-page.ts";
 import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
 
 const isHere = mayUse("the inspector behind nginx", ["nginx", "nginx"], ["openssl", "openssl"]);
@@ -18,6 +19,7 @@ describe.runIf(isHere)("behind nginx", () => {
   let addresses: string[];
   let members: Process[];
   let page: Page;
+  let hooks = 0;
 
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const command = async (at: number, ...words: string[]): Promise<string> => {
@@ -88,53 +90,77 @@ describe.runIf(isHere)("behind nginx", () => {
     await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
   });
 
-  it("keeps an import's dialog without a majority, and ends with all znodes", {
-    timeout: 180_000,
-  }, async () => {
+  /** With 4 950 children and a counter. Returns its export. */
+  async function largeSource(path: string): Promise<string> {
     const lines = Array.from({ length: 4_951 }, (_, at) => JSON.stringify({ path: `n${at}` }));
-    await copseWith(
-      `{"path":"."}\n${lines.join("\n")}`,
-      `ws://${addresses[0]}`,
-      "import",
-      "/app/source",
-      "--config",
-      configs[0]!,
+    const text = `{"path":"."}\n${lines.join("\n")}`;
+    await copseWith(text, `ws://${addresses[0]}`, "import", path, "--config", configs[0]!);
+    await command(0, "rm", `${path}/n0`);
+    return command(0, "export", path);
+  }
+
+  /** Kills the members before the page's nth write of a kind, which a test outside could miss. */
+  async function killBefore(op: string, nth: number, doomed: readonly number[]): Promise<void> {
+    const name = `kill${hooks++}`;
+    await page.exposeFunction(name, () => Promise.all(doomed.map((at) => members[at]!.kill9())));
+    await page.evaluate(
+      ([op, nth, name]) => {
+        const view = document.querySelector("copse-inspector") as unknown as {
+          model: { copse: Copse };
+        };
+        const { calls } = view.model.copse;
+        const { write } = calls;
+        let writes = 0;
+        calls.write = async (message, options) => {
+          const json = JSON.stringify(message);
+          if (json.includes(`"op":"${op}"`) && !json.includes('"check"') && ++writes === nth)
+            await (window as unknown as Record<string, () => Promise<void>>)[name]!();
+          return write(message, options);
+        };
+      },
+      [op, nth, name] as const,
     );
-    await command(0, "rm", "/app/source/n0");
-    const text = await command(0, "export", "/app/source");
-    const own = await ownMember();
-    const others = [0, 1, 2].filter((at) => at !== own);
-    await page.evaluate(() => (location.hash = "#/n/app"));
-    await page.getByText("More", { exact: true }).click();
-    await button("Import").click();
-    const dialog = page.getByRole("dialog");
-    await dialog
-      .getByLabel("File")
-      .setInputFiles({ name: "target.ndjson", mimeType: "text/plain", buffer: Buffer.from(text) });
-    await button("Dry run").click();
-    await dialog.getByRole("group", { name: "To create" }).waitFor();
-    await page.exposeFunction("loseMajority", () =>
-      Promise.all(others.map((at) => members[at]!.kill9())),
-    );
-    // Between two batches, which a test outside the page could miss.
-    await page.evaluate(() => {
-      const view = document.querySelector("copse-inspector") as unknown as {
-        model: { copse: Copse };
-      };
-      const { calls } = view.model.copse;
-      const { write } = calls;
-      let writes = 0;
-      calls.write = async (message, options) => {
-        if (!JSON.stringify(message).includes('"check"') && ++writes === 3)
-          await (window as unknown as { loseMajority(): Promise<void> }).loseMajority();
-        return write(message, options);
-      };
-    });
-    await dialog.getByRole("button", { name: "Import", exact: true }).click();
-    await dialog.getByText("At least 500 of 4,951 znodes are at /app/target.").waitFor();
-    await Promise.all(others.map(async (at) => (members[at] = await serveFolder(configs[at]!))));
-    await button("Continue").click();
-    await dialog.getByText("4,951 znodes written.").waitFor();
-    expect(await command(own, "export", "/app/target")).toBe(text);
-  });
+  }
+
+  it.each([
+    ["Import", "create", 3, "At least 500 of 4,951 znodes are at /app/Import-create."],
+    ["Copy", "create", 3, "At least 500 of 4,951 znodes are at /app/Copy-create."],
+    ["Move", "create", 3, "At least 500 of 4,951 znodes are at /app/Move-create."],
+    [
+      "Move",
+      "delete",
+      1,
+      "The copy is at /app/Move-delete. All or a part of /app/source may remain.",
+    ],
+  ])(
+    "%s keeps its dialog if the majority is lost at a %s, and ends with all znodes",
+    { timeout: 180_000 },
+    async (action, op, nth, progress) => {
+      const [source, target] = ["/app/source", `/app/${action}-${op}`];
+      const text = await command(0, "export", source).catch(() => largeSource(source));
+      await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+      const own = await ownMember();
+      const others = [0, 1, 2].filter((at) => at !== own);
+      await page.evaluate((path) => (location.hash = `#/n${path}`), source);
+      await page.locator("h2", { hasText: source }).waitFor();
+      await page.getByText("More", { exact: true }).click();
+      await button(action === "Import" ? action : `${action} to …`).click();
+      const dialog = page.getByRole("dialog");
+      const file = { name: "a.ndjson", mimeType: "text/plain", buffer: Buffer.from(text) };
+      if (action === "Import") await dialog.getByLabel("File").setInputFiles(file);
+      await dialog.getByLabel("To path").fill(target);
+      await button("Dry run").click();
+      await dialog.getByRole("group", { name: "To create" }).waitFor();
+      await killBefore(op, nth, others);
+      await dialog.getByRole("button", { name: action, exact: true }).click();
+      await dialog.getByText(progress).waitFor();
+      await inspect(page, `interrupted-${action}-${op}`);
+      await Promise.all(others.map(async (at) => (members[at] = await serveFolder(configs[at]!))));
+      await button("Continue").click();
+      await dialog.getByText("4,951 znodes written.").waitFor();
+      expect(await command(own, "export", target)).toBe(text);
+      expect((await command(own, "ls", "/app")).includes("source")).toBe(action !== "Move");
+      await dialog.getByRole("button", { name: "Close", exact: true }).click();
+    },
+  );
 });

@@ -34,11 +34,11 @@ export class TransferRun {
 
   /** How far it got, for a message. */
   get progress(): string {
-    const { znodes, top } = this.plan;
+    const { znodes, top, source } = this.plan;
     if (this.phase === "idle") return "Nothing was written.";
     return this.phase === "writing"
       ? `What was written so far stays. At least ${numberOf(this.done)} of ${countOf(znodes.length, "znode")} are at ${spelledOut(top)}.`
-      : `The copy is at ${spelledOut(top)}.`;
+      : `The copy is at ${spelledOut(top)}.${this.phase === "deleting" ? ` All or a part of ${spelledOut(source!)} may remain.` : ""}`;
   }
 
   /** Returns the outcome in words. */
