@@ -282,12 +282,12 @@ it("asks Discord for its current API and a confirmation, so eight changes arrive
   );
 });
 
-it("posts a backlog to Slack at one message a second", async () => {
+it("posts a backlog of 20 to Slack at one message a second", { timeout: 90_000 }, async () => {
   const { chat, webhook, started, count, lines } = await setUp();
   await started([], { COPSE_WEBHOOK: new URL("/services/T1/B2/hunter2", webhook).href });
-  for (const n of [1, 2, 3]) await count(n);
-  await lines(3);
-  const pauses = [1, 2].map((at) => chat.posted[at]!.at - chat.posted[at - 1]!.at);
+  for (let n = 1; n <= 20; n++) await count(n);
+  for (let n = 1; n <= 20; n++) await lines(n);
+  const pauses = chat.posted.slice(1).map((post, at) => post.at - chat.posted[at]!.at);
   expect(Math.min(...pauses)).toBeGreaterThan(990);
 });
 
