@@ -25,11 +25,11 @@ const commonHeaders = "Host: localhost\r\nOrigin: http://localhost\r\nAccept-Enc
 const plainGet = `GET ${target} HTTP/1.1\r\n${commonHeaders}\r\n`;
 
 /** Answers with the status 200: a second, and for each second of the server's main thread. */
-async function ratesOf(port, pid, seconds, connections = 32, request = plainGet) {
+async function ratesOf(port, pid, seconds, connections = 32, nextRequest = () => plainGet) {
   const before = cpuNs(pid);
   let count = 0;
   const sockets = Array.from({ length: connections }, () => {
-    const socket = createConnection(port, "127.0.0.1", () => socket.write(request));
+    const socket = createConnection(port, "127.0.0.1", () => socket.write(nextRequest()));
     let left = 0;
     return socket.on("data", (chunk) => {
       if (left === 0) {
@@ -38,7 +38,7 @@ async function ratesOf(port, pid, seconds, connections = 32, request = plainGet)
         if (head.startsWith("HTTP/1.1 200")) count++;
       }
       left -= chunk.length;
-      if (left === 0) socket.write(request);
+      if (left === 0) socket.write(nextRequest());
     });
   });
   await pause(seconds * 1_000);
@@ -91,7 +91,8 @@ export async function measureFlags({ begin, port, seconds, rounds }) {
   const [[own], [pid]] = [hub.ports, hub.pids];
   await put(own, catalog(1_000));
   const get = `GET /v1/znodes/shop HTTP/1.1\r\n${commonHeaders}\r\n`;
-  const body = JSON.stringify({ context: { targetingKey: "ann", plan: "pro" } });
+  let users = 0;
+  const [sameUser, newUser] = [() => "ann", () => `user-${users++}`];
   for (const count of [20, 2_000]) {
     const flags = Array.from({ length: count }, (_, at) => [
       `flag-${at}`,
@@ -101,15 +102,19 @@ export async function measureFlags({ begin, port, seconds, rounds }) {
       method: "PUT",
       body: JSON.stringify(Object.fromEntries(flags)),
     });
-    for (const [what, key] of [
-      ["one", "/flag-1"],
-      ["all", ""],
+    for (const [what, key, whom, idOf] of [
+      ["one", "/flag-1", "a new user each time", newUser],
+      ["all", "", "a new user each time", newUser],
+      ["all", "", "one user", sameUser],
     ]) {
-      const post = `POST /ofrep/v1/evaluate/flags${key} HTTP/1.1\r\n${commonHeaders}Content-Length: ${body.length}\r\n\r\n${body}`;
+      const post = () => {
+        const body = JSON.stringify({ context: { targetingKey: idOf(), plan: "pro" } });
+        return `POST /ofrep/v1/evaluate/flags${key} HTTP/1.1\r\n${commonHeaders}Content-Length: ${body.length}\r\n\r\n${body}`;
+      };
       const all = [];
       for (let round = 0; round <= rounds; round++) {
         const posts = await ratesOf(own, pid, seconds, 32, post);
-        const gets = await ratesOf(own, pid, seconds, 32, get);
+        const gets = await ratesOf(own, pid, seconds, 32, () => get);
         // The first round warms up.
         if (round > 0)
           all.push([
@@ -120,7 +125,7 @@ export async function measureFlags({ begin, port, seconds, rounds }) {
           ]);
       }
       const figures = all[0].map((_, at) => median(all.map((one) => one[at])));
-      lines.push([`${what} of ${count} flags`, ...figures]);
+      lines.push([`${what} of ${count} flags, ${whom}`, ...figures]);
     }
   }
   await hub.end();

@@ -105,6 +105,19 @@ describe.each(transports)("by %s", (transport) => {
     ]);
   });
 
+  it("[N20] gives each context its own answer, whichever came before", async () => {
+    const { admin, post } = await start();
+    const more = { ...flags, größe: { share: 100, on: "😀", off: "", for: { plan: ["pro"] } } };
+    await admin.set("/config/flags", JSON.stringify(more));
+    const pro = { ...ann, plan: "pro" };
+    for (const context of [ann, ann, pro, {}, { targetingKey: "bob" }, pro, ann]) {
+      const each = Object.keys(more).map(async (key) =>
+        (await post(`${evaluate}/${encodeURIComponent(key)}`, context)).json(),
+      );
+      expect((await (await post(evaluate, context)).json()).flags).toEqual(await Promise.all(each));
+    }
+  });
+
   it("[N20] answers 304 until the flags or the context change", async () => {
     const { admin, post } = await start();
     const known = { "If-None-Match": (await post(evaluate)).headers.get("etag")! };

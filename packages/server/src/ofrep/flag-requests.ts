@@ -180,9 +180,12 @@ export class FlagRequests {
       tag: hash("sha256", JSON.stringify([tag, eventStreams, text]), "base64url"),
     };
     if (new Conditions(exchange, false).isKnown(validator)) return answers.of(304, validator);
-    const flags = yield* table.all(attributes);
-    const body = Buffer.from(jsonObject({ eventStreams }, { flags }));
-    return answers.of(200, validator, ["application/json", body]);
+    if (table.lastBulk?.tag !== validator.tag) {
+      const flags = yield* table.all(attributes);
+      const body = Buffer.from(jsonObject({ eventStreams }, { flags }));
+      table.lastBulk = { tag: validator.tag, body };
+    }
+    return answers.of(200, validator, ["application/json", table.lastBulk.body]);
   }
 
   /** Undefined if the stream would need a token, which `EventSource` can't send. */

@@ -31,6 +31,8 @@ const flagsPerStep = 64;
 export class FlagTable {
   /** Null if the data has flags. */
   readonly problem: string | null;
+  /** Callers often share a context, such as all visitors without an id. */
+  lastBulk: { readonly tag: string; readonly body: Buffer } | null = null;
   /** An estimate of the heap that it uses once all flags have been evaluated. */
   readonly bytes: number;
   readonly #flags: JsonFields;
