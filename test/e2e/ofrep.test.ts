@@ -130,7 +130,7 @@ it("the guide's curl gets a flag", async () => {
   expect(JSON.parse(run.out)).toEqual({ key: "new-search", value: true, reason: "STATIC" });
 });
 
-/** Writes at `url`, and evaluates at `port` as a provider does after an event. */
+/** Writes at `url`, and evaluates at `port` as a provider does after an event, until an ACL forbids it. */
 async function expectEvaluations(url: string, port: number): Promise<void> {
   const copse = await connect(url);
   onTestFinished(() => copse.close());
@@ -142,6 +142,12 @@ async function expectEvaluations(url: string, port: number): Promise<void> {
       flags: [{ value }],
     });
   }
+  const reader = await connect(`ws://127.0.0.1:${port}`, { readOnly: true });
+  expect(await reader.explain("/config/flags", "read")).toMatchObject({ public: true });
+  await copse.setAcl("/config/flags", [{ scheme: "token", id: "a:b", perms: ["read"] }]);
+  const bulk = `http://127.0.0.1:${port}/ofrep/v1/evaluate/flags`;
+  await expect.poll(async () => (await fetch(bulk, { method: "POST" })).status).toBe(401);
+  await reader.close();
   await copse.close();
 }
 

@@ -253,3 +253,17 @@ it.each(transports)("[C13] refuses an unfinished upload over its budget, by %s",
   expect((await fetch(url, { method: "PUT", body })).status).toBe(201);
   expect(await (await fetch(url)).text()).toHaveLength(body.length);
 });
+
+it.each(transports)("stores nothing of an upload that breaks off, by %s", async (by) => {
+  const own = await startHub({ uws: by === "uws" ? await nativeUws() : null });
+  onTestFinished(own.destroy);
+  const url = `${own.page}/v1/znodes/a`;
+  for (const headers of [{}, { "Content-Length": "100" }]) {
+    const upload = http.request(url, { method: "PUT", headers }).on("error", () => {});
+    upload.write("a part");
+    await expect.poll(() => own.member.figures.sessions).toBe(1);
+    upload.destroy();
+    await expect.poll(() => own.member.figures.sessions).toBe(0);
+  }
+  expect((await fetch(url)).status).toBe(404);
+});
