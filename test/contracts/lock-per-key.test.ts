@@ -371,12 +371,16 @@ describe("names", () => {
     const names = ["lock-0000000000", "my-lock-0", "write-access", "s/leases/x", "lock-0000000005"];
     for (const name of names) await lock(copse, `/l/${name}`);
     const once = { waitMs: 0 };
-    const held = [
-      await lock(copse, "/l", once),
-      await readLock(copse, "/l", once),
-      await semaphore(copse, "/l/s", { ...once, permits: 1 }),
+    const takes = [
+      () => lock(copse, "/l", once),
+      () => readLock(copse, "/l", once),
+      () => semaphore(copse, "/l/s", { ...once, permits: 1 }),
     ];
-    expect(held.map(({ isHeld }) => isHeld)).toEqual([true, true, true]);
+    for (const take of takes) {
+      const held = await take();
+      expect(held.isHeld).toBe(true);
+      await held.close();
+    }
   });
 });
 

@@ -113,7 +113,7 @@ describe("a session", () => {
     expect(await waiting).toMatchObject({ code: "CLOSED", outcome: "none" });
   });
 
-  it("that a reloaded page resumes still has its ephemerals, which the page can delete", async () => {
+  it("that a reloaded page resumes still has its ephemerals, but not its locks", async () => {
     const hub = new TestEnsemble();
     let kept: { readonly id: string; readonly secret: string } | null = null;
     const keep = {
@@ -124,11 +124,11 @@ describe("a session", () => {
     };
     const before = await hub.connect({ keep });
     const { sessionId } = before;
-    const { path } = await lock(before, "/locks/a");
+    await lock(before, "/locks/a");
+    const { path } = await before.create("/here", "", { ephemeral: true });
     const page = await hub.connect({ keep });
     expect(page.sessionId).toBe(sessionId);
     expect(await page.ephemerals()).toEqual([path]);
-    for (const own of await page.ephemerals()) await page.delete(own);
     expect((await lock(page, "/locks/a")).isHeld).toBe(true);
   });
 

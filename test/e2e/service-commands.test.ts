@@ -363,6 +363,22 @@ it("a file keeps its last newline through apply and follow, which HAProxy needs"
   expect(textOf("exact.cfg")).toBe(text);
 });
 
+it("a list that shrinks to one host keeps its last newline, also over a restart", async () => {
+  await admin.create("/config/hosts", "a\nb", { parents: true });
+  const follow = () => begin("reader", "follow", "/config/hosts", "--file", "hosts");
+  const first = follow();
+  await first.printed(/updated/);
+  await admin.set("/config/hosts", "a");
+  await first.printed(/updated.*updated/s);
+  expect(textOf("hosts")).toBe("a\n");
+  await admin.set("/config/hosts", "b\nc");
+  await first.printed(/(updated.*){3}/s);
+  await first.kill9();
+  await admin.set("/config/hosts", "c");
+  await follow().printed(/updated/);
+  expect(textOf("hosts")).toBe("c\n");
+});
+
 it("follow adds no newline to applied JSON, or to a single line", async () => {
   const texts = { limits: JSON.stringify({ limit: 1 }, null, 2), password: "secret" };
   const folder = temporaryFolder("exact");

@@ -59,7 +59,7 @@ async function tokenOf(worker: Process): Promise<number> {
 it("hands over at SIGTERM, and is replaced after kill -9", async () => {
   const first = await startWorker();
   const tokens = [await tokenOf(first)];
-  const second = await startWorker();
+  const second = await startWorker(hub.url, "$&", [], 4_000);
   first.child.kill("SIGTERM");
   expect([await first.exited, first.err]).toEqual([0, ""]);
   tokens.push(await tokenOf(second));

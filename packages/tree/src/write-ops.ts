@@ -54,6 +54,7 @@ import { reservedKindAt } from "./reserved.ts";
 import type { Session } from "./session-table.ts";
 import type { Tree } from "./tree.ts";
 import type { Authenticate, WriteTxn } from "./txn.ts";
+import { transient } from "./znode.ts";
 
 export type AnyWrite = Write | Authenticate | SingleWrite;
 
@@ -402,14 +403,23 @@ export function hasTtl(write: SingleWrite): boolean {
   return write.op === "create" && write.ttl !== null;
 }
 
-/** True if the format after `heldFormatMin` changes the write's checks. */
-export function isRevisedLately(write: AnyWrite): boolean {
-  if (write.op === "multi") return write.ops.some(isRevisedLately);
-  if (write.op === "returnJob") return write.isUnstarted === true;
-  if (write.op !== "create") return ["acquire", "putUniqueJob", "revoke"].includes(write.op);
-  if (!write.isEphemeral) return hasTtl(write);
-  const name = nameOf(write.isSequential ? write.path + sequenceSuffix(0) : write.path);
-  return laneOfPlace(name, "") !== null;
+/** True if the format after `heldFormatMin` may change the write's result in this state. */
+export function isRevisedLately(write: AnyWrite, tree: Tree): boolean {
+  switch (write.op) {
+    case "multi":
+      return write.ops.some((op) => isRevisedLately(op, tree));
+    case "returnJob":
+      return write.isUnstarted === true;
+    case "revoke":
+      return write.before !== 0 && (write.before ?? tree.revocations.of(write.identity)) != null;
+    case "create": {
+      if (!write.isEphemeral) return hasTtl(write) && tree.find(write.path)?.kind === transient;
+      const name = nameOf(write.isSequential ? write.path + sequenceSuffix(0) : write.path);
+      return laneOfPlace(name, "") !== null;
+    }
+    default:
+      return write.op === "acquire" || write.op === "putUniqueJob";
+  }
 }
 
 /** The single writes that any op would make in this state. */

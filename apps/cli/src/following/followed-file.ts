@@ -88,6 +88,12 @@ export class FollowedFile {
     return existsSync(this.#file);
   }
 
+  /** The end of the file's lines, if it has several, or only this line. */
+  newlineOfList(line: string): string | undefined {
+    const lines = this.exists ? readFileSync(this.#file, "utf8").split(/(\r?\n)/, 4) : [];
+    return lines.length > 3 || lines[0] === line ? lines[1] : undefined;
+  }
+
   /** Does nothing if the file has this content already. @throws Error of the check or the disk */
   async replace(content: Uint8Array): Promise<void> {
     const before = this.exists ? readFileSync(this.#file) : null;
