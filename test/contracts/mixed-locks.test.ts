@@ -69,6 +69,21 @@ it("[L24] a lock may guard a value, a folder with a TTL, a queue, or other kinds
 });
 
 it.each([
+  [lock, writeLock],
+  [writeLock, lock],
+])("[L24] kinds exclude each other at a path named leases (%#)", async (first, second) => {
+  const { hub, one, other } = await twoClients();
+  await hub.until(first(one, "/locks/leases"));
+  await expect(hub.until(second(other, "/locks/leases"))).rejects.toThrow("BAD_ARGUMENTS");
+});
+
+it("[L24] a lock doesn't affect a read-write lock named leases below it", async () => {
+  const { hub, one, other } = await twoClients();
+  await hub.until(lock(one, path));
+  expect((await hub.until(writeLock(other, `${path}/leases`))).isHeld).toBe(true);
+});
+
+it.each([
   ["lock-1 write-2 lock-3 read-4", "holds holds waits waits"],
   ["lock-1 lock-2 read-3 read-4 write-5", "holds waits reads reads waits"],
   ["lock-1 candidate-2 candidate-3", "holds leads waits"],

@@ -20,13 +20,16 @@ const kinds: ReadonlyMap<ListedLane, string> = new Map([
 /** Z1 of ZooKeeper's SPEC.md. The ids of other sessions are longer. */
 const zookeeperSession = /^0x[\da-f]{1,16}$/;
 
+/** Of our semaphore or of Curator's. A lock's own path may end in `leases` too. */
+const leaseName = /lease-\d+$/;
+
 /** @param path of a new ephemeral, with its number */
 export function otherKindRefusal(tree: Tree, path: string, session: string): Refusal | null {
   const folder = parentOf(path);
   const lane = laneOfPlace(nameOf(path), nameOf(folder));
   const own = lane === null ? undefined : kinds.get(lane);
   if (own === undefined) return null;
-  const isLease = lane !== "lock" && nameOf(folder) === folderName.leases;
+  const isLease = nameOf(folder) === folderName.leases && leaseName.test(path);
   const top = isLease ? parentOf(folder) : folder;
   const isOfZookeeper = zookeeperSession.test(session);
   const leases = tree.queues.at(`${top}/${folderName.leases}`);
