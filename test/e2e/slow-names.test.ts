@@ -6,7 +6,7 @@ import { startHolder } from "../support/bound-holder.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUseAsRoot } from "../support/machine.ts";
 import { startSlowNames } from "../support/name-server.ts";
-import { command, freePort, killAll, Process, serve, until } from "../support/processes.ts";
+import { command, freePort, killAll, Process, root, serve, until } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
 
 const isPossible = mayUseAsRoot("name servers of its own", ["unshare", "util-linux"]);
@@ -41,6 +41,21 @@ describe.runIf(isPossible).concurrent("if the first name server is down", () => 
     expect(await worker.outcome()).toBe("held");
     expect(performance.now() - cutAt).toBeLessThan(5_000);
     relay.close();
+  });
+
+  it("a script that has blocked with a lock ends without waiting for a look-up", async () => {
+    const code = `import { connect } from "@copse/client";
+      import { lock } from "@copse/recipes/lock";
+      const copse = await connect("${url}", { sessionTimeoutMs: 24_000 });
+      await lock(copse, "/locks/script");
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4_500);
+      await copse.close();
+      console.log(Date.now());`;
+    const args = [...names.node.slice(1), "--input-type=module", "--eval", code];
+    const script = new Process(names.node[0]!, args, { cwd: join(root, "test") });
+    await script.exited;
+    expect(Date.now() - Number(script.out)).toBeLessThan(1_500);
+    expect(script.err).toContain("has kept the session alive");
   });
 
   it("the command connects, unless its --timeout is shorter", async () => {

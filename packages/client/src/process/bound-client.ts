@@ -146,7 +146,8 @@ export class BoundClient implements SessionStandIn {
 
   #post(): void {
     if (this.#terms === null) return;
-    this.#thread.postMessage({ ...this.#terms, names: hostNames.list() } satisfies ThreadTerms);
+    const terms: ThreadTerms = { ...this.#terms, names: hostNames.list(), isBound: this.isBound };
+    this.#thread.postMessage(terms);
   }
 
   #endSession(): void {

@@ -106,9 +106,9 @@ export function pingThread(): PingThread {
 function newWorker(settings: NodeSettings): Worker {
   const { flags, variables, proxy } = settings;
   const { NODE_OPTIONS: _, ...env } = { ...process.env, ...variables, ...proxy };
-  const code = `(${useKnownNames})(globalThis, ${knownNames});
+  const code = `const doubt = (${useKnownNames})(globalThis, ${knownNames});
     const ways = (${dialWays})(globalThis); (${runTrials})(globalThis, ways);
-    (${runThread})(globalThis, ways, ${JSON.stringify(cells)}, ${blockedShare})`;
+    (${runThread})(globalThis, ways, ${JSON.stringify(cells)}, ${blockedShare}, doubt)`;
   // A bundler would look for a file behind an imported `Worker`.
   const threads = process.getBuiltinModule("node:worker_threads");
   try {

@@ -13,6 +13,7 @@
 import type { NameList } from "../transport/known-names.ts";
 import type { DialWay } from "./dial-ways.ts";
 import type { Resumption } from "./resumption.ts";
+import type { NameDoubt } from "./thread-names.ts";
 import type { TrialTerms } from "./trial-ping.ts";
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
@@ -40,6 +41,8 @@ export interface ThreadTerms extends Resumption {
   readonly cluster: string | null;
   /** The addresses that the client has found for its URLs. */
   readonly names?: NameList;
+  /** True after `bindToProcess`. */
+  readonly isBound?: boolean;
   readonly timeoutMs: number;
   readonly blockedMsMax: number;
   /** The process is exiting. */
@@ -86,6 +89,7 @@ export function runThread(
   ways: () => readonly DialWay[],
   cell: typeof cells,
   share: number,
+  doubt?: NameDoubt,
 ): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   const sessions = new Map<string, KeptSession>();
@@ -258,6 +262,7 @@ export function runThread(
       steps.hangUp(kept);
       kept.dueAt = 0;
       const isElsewhere = code === closeCode.isElsewhere;
+      if (doubt && !isElsewhere) doubt.hasFailed = true;
       if (kept.way === "pinging" && (isElsewhere || code === closeCode.lacksSidePings)) {
         const hasTime = steps.now() - kept.firstDialAt < timeoutMs * share;
         if (isElsewhere && hasTime && ++kept.failures < searchDialsMax) kept.member++;
