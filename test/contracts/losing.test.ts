@@ -156,4 +156,14 @@ describe("E13: withLock", () => {
     const early = recipes.withLock(copse, "/x", (held) => held.close().then(() => "billed"));
     expect(await early).toBe("billed");
   });
+
+  it("resolves if the function releases the lock, and then closes the client", async () => {
+    const copse = await (await testEnsemble()).connect();
+    const early = recipes.withLock(copse, "/x", async (held) => {
+      await held.close();
+      await copse.close();
+      return "billed";
+    });
+    expect(await early).toBe("billed");
+  });
 });
