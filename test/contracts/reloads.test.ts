@@ -1,5 +1,4 @@
 /** A page that resumes the session of its former self, on simulated time. */
-import type { ResumeKey } from "@copse/client";
 import { lock, tryLock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
 import { workQueue } from "@copse/recipes/work-queue";
@@ -9,7 +8,7 @@ import { expect, it, onTestFinished } from "vitest";
 async function pageWithKeep() {
   const hub = await testEnsemble({ members: 3 });
   onTestFinished(() => hub.close());
-  let key: ResumeKey | null = null;
+  let key: { id: string; secret: string } | null = null;
   const page = await hub.connect({ keep: { load: () => null, save: (saved) => (key ??= saved) } });
   const reload = () => {
     hub.cutOff(page);

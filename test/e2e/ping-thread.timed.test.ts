@@ -26,7 +26,7 @@ async function run(code: string, ...flags: string[]) {
 }
 
 const withClient = (code: string, options = "") => `
-  import { connect } from "@copse/client";
+  import { connect, hostPorts } from "@copse/client";
   import { lead } from "@copse/recipes/election";
   import { lock } from "@copse/recipes/lock";
   import { own } from "@copse/recipes/own";
@@ -50,9 +50,12 @@ describe.concurrent("X8: a block right after the first", () => {
     expect((await run(withClient(code))).out).toBe("held");
   });
 
-  it("lock loses it with pingThread: false", async () => {
-    const code = 'block(await lock(copse, "/locks/off"))';
-    expect((await run(withClient(code, "pingThread: false"))).out).toBe("lost");
+  it.each([
+    "pingThread: false",
+    "ports: { ...hostPorts, transport: (...dial) => hostPorts.transport(...dial) }",
+  ])("lock loses it with %s", async (options) => {
+    const code = 'block(await lock(copse, "/locks/" + copse.sessionId))';
+    expect((await run(withClient(code, options))).out).toBe("lost");
   });
 
   it("lock loses it where threads are forbidden, and the client says so", async () => {

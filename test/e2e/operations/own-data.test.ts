@@ -115,7 +115,7 @@ it("[A22] an edge and a member without the file admit no revoked token either", 
   const backup = join(top, "saved.snap");
   await copseOffline("snapshot", "save", backup, ...admin);
   await copseOffline("revoke", "eve", ...admin);
-  await until(() => fs.existsSync(join(folders[0]!, "had-data.revocations")));
+  await until(async () => fs.existsSync(join(folders[0]!, "had-data.revocations")));
   for (const member of members) await member.kill9();
   let cluster: string[] = [];
   for (const [at, folder] of folders.entries()) {
