@@ -9,12 +9,7 @@
  */
 import type { LookupFunction } from "node:net";
 import type { KnownNames, knownNames } from "../transport/known-names.ts";
-import type { ThreadTerms } from "./thread.ts";
-
-export interface NameDoubt {
-  /** Set when a dial has failed. */
-  hasFailed: boolean;
-}
+import type { NameDoubt, ThreadTerms } from "./thread.ts";
 
 export function useKnownNames(host: typeof globalThis, make: typeof knownNames): NameDoubt {
   const dns = host.process.getBuiltinModule("node:dns");

@@ -13,7 +13,6 @@
 import type { NameList } from "../transport/known-names.ts";
 import type { DialWay } from "./dial-ways.ts";
 import type { Resumption } from "./resumption.ts";
-import type { NameDoubt } from "./thread-names.ts";
 import type { TrialTerms } from "./trial-ping.ts";
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
@@ -49,6 +48,11 @@ export interface ThreadTerms extends Resumption {
   readonly close?: "orderly" | "crash" | undefined;
   /** The client has sent that close itself, behind its last calls, which a resume would cut off. */
   readonly isCloseSent?: boolean;
+}
+
+export interface NameDoubt {
+  /** Set when a dial has failed, so that names are looked up again. */
+  hasFailed: boolean;
 }
 
 interface KeptSession {
