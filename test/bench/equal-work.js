@@ -6,6 +6,7 @@
  * alternate, and each round has new processes.
  */
 import { setTimeout as after } from "node:timers/promises";
+import { leads } from "./lone.js";
 import { pipelined } from "./pipeline.js";
 import { copseRequests, RawConnection } from "./raw-connection.js";
 import { cpuUs } from "./systems.js";
@@ -25,6 +26,7 @@ function worksOf() {
     set: { request: short.set, share: 1 },
     "set 10 kB": { request: long.set, share: 0.1 },
     create: { request: short.create, share: 1 },
+    "set 10 kB, 3 members": { request: long.set, share: 0.1, members: 3 },
   };
 }
 
@@ -34,14 +36,16 @@ function send(connection, request, count) {
   return pipelined(connection, next, outstanding);
 }
 
-async function openHub(begin, build, port) {
-  const { ports, pids, run, end } = await begin(build, 1, port);
+async function openHub(begin, build, members, port) {
+  const { ports, pids, run, end } = await begin(build, members, port);
+  const roles = await Promise.all(ports.map((one) => leads("copse", one)));
+  const leader = ports[roles.indexOf(true)];
   // Creates the znodes.
   await run({ work: "get", connections: 1, outstanding: 1, seconds: 0.01 });
-  const opening = Array.from({ length: connections }, () => RawConnection.open(ports[0]));
+  const opening = Array.from({ length: connections }, () => RawConnection.open(leader));
   const opened = await Promise.all(opening);
   const load = (request, count) => Promise.all(opened.map((one) => send(one, request, count)));
-  return { load, cpuUs: () => cpuUs(pids[0]), end };
+  return { load, cpuUs: () => pids.reduce((sum, pid) => sum + cpuUs(pid), 0), end };
 }
 
 /** Returns the first hub's CPU divided by the second's. */
@@ -60,11 +64,14 @@ async function ratioOf(hubs, { request, share }) {
 export async function compareEqualWork({ begin, rounds, port }) {
   const works = worksOf();
   const ratios = new Map(Object.keys(works).map((name) => [name, []]));
-  for (let round = 0; round < rounds; round++) {
-    const hubs = [await openHub(begin, "copse", port), await openHub(begin, "earlier", port + 10)];
-    for (const [name, all] of ratios) all.push(await ratioOf(hubs, works[name]));
-    for (const { end } of hubs) await end();
-  }
+  for (let round = 0; round < rounds; round++)
+    for (const members of [1, 3]) {
+      const open = (build, at) => openHub(begin, build, members, port + at);
+      const hubs = [await open("copse", 0), await open("earlier", 40)];
+      for (const [name, all] of ratios)
+        if ((works[name].members ?? 1) === members) all.push(await ratioOf(hubs, works[name]));
+      for (const { end } of hubs) await end();
+    }
   const lines = [...ratios].map(([name, all]) => {
     const sorted = all.sort((one, other) => one - other).map((ratio) => ratio.toFixed(2));
     return [name, sorted[rounds >> 1], sorted[0], sorted.at(-1)];

@@ -1,6 +1,7 @@
 /** A mistaken write over HTTP changes nothing. */
 import { describe, expect, it } from "vitest";
 import { nativeUws, startHub } from "../support/hub.ts";
+import { Process } from "../support/processes.ts";
 import { transports } from "../support/transports.ts";
 
 describe.each(transports)("over %s", (transport) => {
@@ -33,8 +34,15 @@ describe.each(transports)("over %s", (transport) => {
   });
 
   it("a PUT of 20 MB gets 413", async () => {
-    const send = await start();
-    expect((await send("PUT", "/a", "x".repeat(20_000_000))).status).toBe(413);
-    expect((await send("PUT", "/a", "x".repeat(1_000_000))).status).toBe(201);
+    const { page } = await startHub({ uws: transport === "ws" ? null : await nativeUws() });
+    // Unlike `fetch`, curl goes on sending after an early answer.
+    const statusOf = async (bytes: number): Promise<string> => {
+      const flags = ["-s", "-m", "10", "-o", "/dev/null", "-w", "%{http_code}", "-X", "PUT"];
+      const curl = new Process("curl", [...flags, "--data-binary", "@-", `${page}/v1/znodes/a`]);
+      curl.child.stdin!.end("x".repeat(bytes));
+      await curl.exited;
+      return curl.out;
+    };
+    expect([await statusOf(20_000_000), await statusOf(1_000_000)]).toEqual(["413", "201"]);
   });
 });
