@@ -40,12 +40,19 @@ export interface ThreadTerms extends Resumption {
   readonly cluster: string | null;
   /** The addresses that the client has found for its URLs. */
   readonly names?: NameList;
+  /** True after `bindToProcess`. */
+  readonly isBound?: boolean;
   readonly timeoutMs: number;
   readonly blockedMsMax: number;
   /** The process is exiting. */
   readonly close?: "orderly" | "crash" | undefined;
   /** The client has sent that close itself, behind its last calls, which a resume would cut off. */
   readonly isCloseSent?: boolean;
+}
+
+export interface NameDoubt {
+  /** Set when a dial has failed, so that names are looked up again. */
+  hasFailed: boolean;
 }
 
 interface KeptSession {
@@ -86,6 +93,7 @@ export function runThread(
   ways: () => readonly DialWay[],
   cell: typeof cells,
   share: number,
+  doubt?: NameDoubt,
 ): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   const sessions = new Map<string, KeptSession>();
@@ -258,6 +266,7 @@ export function runThread(
       steps.hangUp(kept);
       kept.dueAt = 0;
       const isElsewhere = code === closeCode.isElsewhere;
+      if (doubt && !isElsewhere) doubt.hasFailed = true;
       if (kept.way === "pinging" && (isElsewhere || code === closeCode.lacksSidePings)) {
         const hasTime = steps.now() - kept.firstDialAt < timeoutMs * share;
         if (isElsewhere && hasTime && ++kept.failures < searchDialsMax) kept.member++;
