@@ -130,7 +130,7 @@ it("the guide's curl gets a flag", async () => {
   expect(JSON.parse(run.out)).toEqual({ key: "new-search", value: true, reason: "STATIC" });
 });
 
-/** Writes at `url`, and evaluates at `port` as a provider does after an event, until an ACL forbids it. */
+/** Writes at `url`, and evaluates at `port` after each event, until an ACL forbids it. */
 async function expectEvaluations(url: string, port: number): Promise<void> {
   const copse = await connect(url);
   onTestFinished(() => copse.close());
