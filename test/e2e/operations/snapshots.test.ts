@@ -556,8 +556,8 @@ it.each(["", "--data d --id x", "--data d --cluster-id c", "--data d --peers 2=a
   },
 );
 
-it("snapshot restore takes --order raft, where --cluster has no effect", async () => {
+it("snapshot restore refuses --cluster with --order raft, where it would have no effect", async () => {
   const line = "snapshot restore file --order raft --cluster a";
   const { err } = await copse("ws://127.0.0.1:1", ...line.split(" "));
-  expect(err).toMatch(/--cluster is ignored.*needs --data/s);
+  expect(err).toMatch(/--cluster needs --order etcd.*--cluster-id/s);
 });
