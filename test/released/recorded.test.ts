@@ -101,6 +101,10 @@ async function expectWhole(samples: StoredSamples & { files: Record<string, stri
     });
     expect([since.toISOString(), at.getTime() - since.getTime()]).toEqual([lastRun, 86_400_000]);
   }
+  if (features.includes("reloads")) {
+    expect(await ann.exists("/reloaded/lock-0000000000")).toBeNull();
+    expect((await workQueue(ann, "/unstarted").take()).attempt).toBe(1);
+  }
   if (features.includes("rooms")) expect(await refusal(stranger.create("/of-bob"))).toBe("NO_AUTH");
   await client.ask({ op: "close" });
   expect(await stranger.exists("/log/ephemeral", { linearizable: true })).toBeNull();
