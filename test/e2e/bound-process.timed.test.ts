@@ -260,8 +260,8 @@ describe.concurrent("a blocked holder", () => {
     await worker.printed(/the thread of bindToProcess has failed/);
   });
 
-  it("is told of the remedy once if it is unbound, but not after a freeze", async () => {
-    const worker = await holder({ binding: null });
+  it("is told of the remedy once if it has no thread, but not after a freeze", async () => {
+    const worker = await holder({ binding: null, pingThread: false });
     expect(await worker.does("block 60000")).toBe("lost");
     await worker.does("lock");
     // A freeze within the turn that has printed the line would count as a block.

@@ -77,7 +77,7 @@ class Fleet {
   }
 }
 
-it("[F1] each member is upgraded beside clients, workers and an edge of the previous release", {
+it("[F1] each member is upgraded after its edge, beside clients and workers of the previous release", {
   timeout: 600_000,
 }, async () => {
   if (!hasCommit("a mixed ensemble", commit)) return;
@@ -85,8 +85,19 @@ it("[F1] each member is upgraded beside clients, workers and an edge of the prev
   const hub = await EnsembleProcesses.start(3, { command: older });
   const listen = `127.0.0.1:${await freePort()}`;
   const feeders = hub.members.map(({ id }) => hub.peerAddress(id)).join(",");
-  const edge = new Process(process.execPath, [older, "edge", "--of", feeders, "--listen", listen]);
-  await edge.printed(/copse serves ws:/);
+  const edgeOf = async (build: string): Promise<Process> => {
+    const edge = new Process(process.execPath, [
+      build,
+      "edge",
+      "--of",
+      feeders,
+      "--listen",
+      listen,
+    ]);
+    await edge.printed(/copse serves ws:/);
+    return edge;
+  };
+  const olderEdge = await edgeOf(older);
 
   const admin = await previous.connect(hub.urls);
   await admin.create("/count", "0");
@@ -99,6 +110,12 @@ it("[F1] each member is upgraded beside clients, workers and an edge of the prev
   await fleet.add(thisBuild, hub.urls);
   const { sessions } = fleet;
 
+  await fleet.eachWorks();
+  olderEdge.child.kill("SIGTERM");
+  expect(await olderEdge.exited).toBe(0);
+  await edgeOf(command);
+  await fleet.add(thisBuild, `ws://${listen}`);
+  sessions.push(fleet.sessions.at(-1)!);
   hub.command = command;
   // The leader goes first if it is old, so that both builds lead and follow.
   for (const left = new Set(hub.members); left.size > 0; ) {

@@ -1,3 +1,4 @@
+import { heldFormatMin } from "@copse/replica/internal";
 import type { Prng, SimulatedEnsemble, SimulatedMember, World } from "@copse/testing/simulation";
 import type { Invariants } from "./checkers/invariants.ts";
 
@@ -105,16 +106,21 @@ export class Nemesis {
     this.#world.after(1_500, strike);
   }
 
-  /** Call it before the start. Each process begins with either build, and may change it. */
+  /**
+   * Call it before the start. Each member begins with either build, and may change it. As the guide
+   * says, edges are upgraded first, and only a hub that holds its format is downgraded.
+   */
   changeBuilds(released: SimulatedMember["build"], random: Prng): void {
-    const all = [...this.#ensemble.nodes, ...this.#ensemble.edges];
+    const all = this.#ensemble.nodes;
     const present = this.#present;
+    this.#mayDowngrade = random.chance(0.5);
     for (const node of all) node.build = random.pick([released, present]);
+    for (const node of all) node.heldFormat = this.#mayDowngrade ? heldFormatMin : null;
     const change = (): void => {
-      if (this.#isOver) return;
-      const node = random.pick(all);
+      const candidates = all.filter(({ build }) => this.#mayDowngrade || build === released);
+      if (this.#isOver || candidates.length === 0) return;
+      const node = random.pick(candidates);
       const name = node.build === released ? "upgrade" : "downgrade";
-      if (name === "downgrade" && !this.#mayDowngrade) return;
       this.#ensemble.crash(node);
       node.build = name === "upgrade" ? present : released;
       this.counts[name] = (this.counts[name] ?? 0) + 1;
@@ -128,9 +134,6 @@ export class Nemesis {
   upgradeForGood(node: SimulatedMember): void {
     this.#mayDowngrade = false;
     this.#upgrade(node);
-    // No member sees an edge behind an edge, so the guide has operators upgrade that one first.
-    for (const edge of this.#ensemble.edges)
-      if (this.#ensemble.node(edge.feeders![0]!).feeders !== null) this.#upgrade(edge);
   }
 
   get hasOlderMembers(): boolean {

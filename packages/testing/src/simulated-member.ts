@@ -12,6 +12,8 @@ export class SimulatedMember {
   directory: string;
   /** As the setting `rejoin`. */
   rejoins = false;
+  /** As the setting `holdFormat`. */
+  heldFormat: number | null = null;
   wallOffset = 0;
   /** Change it only while the process is down. */
   build: MemberBuild = presentBuild;
