@@ -23,6 +23,8 @@ async function previousBuild(): Promise<typeof thisBuild> {
 }
 
 async function expectEqualTrees(client: Copse): Promise<void> {
+  // Members of this build describe long values to each other.
+  await client.set("/", '{"é":"😀"}\n'.repeat(2_000));
   // A hash is lost if the restarted member has no link to the other follower yet.
   const members = await until(async () => {
     const all = (await client.ensemble({ compare: true })).members;

@@ -165,6 +165,17 @@ it("[A21] a hub of init on loopback serves only admins after rules remove", asyn
   expect(await codes()).toEqual([undefined, undefined]);
 });
 
+it("a deployer's apply to /app stores schemas, among which it keeps its commit", async () => {
+  const { url, config } = await newFolder();
+  const token = await tokenFrom(config, "ci", "deployer");
+  await serveFolder(config);
+  const folder = temporaryFolder("private");
+  fs.writeFileSync(join(folder, "limit.json"), "1");
+  fs.writeFileSync(join(folder, ".limit.schema.json"), '{"maximum":5}');
+  const { err } = await copse(url, "--token", token, "apply", folder, "--to", "/app/own");
+  expect(err).toBe("stored the schema of /app/own/limit\n");
+});
+
 it("[O27] only a hub with credentials notes its --data in the state folder", async () => {
   const [plain, guarded] = [temporaryFolder("plain"), temporaryFolder("guarded")];
   const identity = ["--identity", openIdentityFile()];

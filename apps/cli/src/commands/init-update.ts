@@ -61,6 +61,8 @@ export function updateFolder(top: string, { output }: SharedFlags): void {
       "Unless this hub has a /app already, these commands add it:",
       "",
       ...commands.map((command) => `    ${command}`),
+      "",
+      'To apply a folder there, copy the line of "/config" in "schemas" of each identity.json for "/app".',
     ]);
 }
 

@@ -9,7 +9,7 @@ export const roles = {
   worker: "a reader that also changes /app, /locks, /election, /cron, /jobs and /services",
   editor: "a reader that also changes /config and /app",
   admin: "may do everything",
-  deployer: "an editor that also stores the schemas below /config",
+  deployer: "an editor that also stores the schemas below /config and /app",
   service: "a worker that may register only as the service with its token's name",
 } as const;
 
@@ -18,11 +18,12 @@ export function withImplied(given: readonly string[]): readonly string[] {
   return [...new Set([...given, ...(given.includes("deployer") ? ["editor"] : [])])];
 }
 
-const schemaWriters: Readonly<Record<string, readonly string[]>> = {
-  "/config": [`claim ${ownIssuer}:role=deployer`],
-};
-
 export const firstHistory: readonly string[] = ["/config", "/app"];
+
+/** `apply` stores its commit among the schemas. */
+const schemaWriters: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  firstHistory.map((path) => [path, [`claim ${ownIssuer}:role=deployer`]]),
+);
 
 export const tokenDaysDefault = 365;
 export const loginDaysDefault = 30;
