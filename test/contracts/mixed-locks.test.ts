@@ -48,6 +48,14 @@ it.each(pairs)("[L24] beside a %s, a %s is refused until that has ended", async 
   expect(await hub.until(takes[second]!(other))).not.toBeNull();
 });
 
+it("[L24] a lock is refused beside a reservation without an end", async () => {
+  const { hub, one, other } = await twoClients();
+  await hub.until(
+    reservations(one, "/locks").take("a", { ...terms, ttlMs: Number.POSITIVE_INFINITY }),
+  );
+  await expect(hub.until(lock(other, path))).rejects.toThrow("in use by a reservation");
+});
+
 it("[L24] a lock may guard a value, a folder with a TTL, a queue, or other kinds below it", async () => {
   const { hub, one, other } = await twoClients();
   await hub.until(one.create("/value", "1"));

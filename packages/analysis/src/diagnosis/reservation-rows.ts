@@ -1,6 +1,6 @@
 /** The reservations of a hub, as an admin sees them. An owner is a client's text, so untrusted. */
 import type { Copse } from "@copse/client";
-import { isReservation } from "@copse/protocol/layouts";
+import { endlessTtlMs, isReservation } from "@copse/protocol/layouts";
 
 export interface ReservationRow {
   readonly path: string;
@@ -54,7 +54,7 @@ export async function reservationsAt(
         path,
         owner: znode.data ?? `(${dataLength} bytes)`,
         token,
-        expiresAt: ttl ? mtime + ttl : null,
+        expiresAt: ttl && ttl < endlessTtlMs ? mtime + ttl : null,
       },
     ];
   });

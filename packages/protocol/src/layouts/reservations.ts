@@ -3,6 +3,9 @@
 /** Where the guide puts locks and reservations. */
 export const locksRoot = "/locks";
 
+/** The longest TTL that the hub stores: 34 years. A reservation with it has no end. */
+export const endlessTtlMs: number = 2 ** 40 - 1;
+
 /** The TTL znodes of other recipes: the delay of a job, and the crashes of an owned key. */
 const ofOtherRecipe = /^\/copse\/|\/leases\/job-[^/]*$|\/crashes\/[^/]*$/;
 
@@ -13,7 +16,7 @@ interface ZnodeShape {
   readonly ephemeralOwner: string | null;
 }
 
-/** Without a TTL it looks like any value, so it then counts only below `/locks`. */
+/** Releases up to 0.16 gave endless reservations no TTL. Those count only below `/locks`. */
 export function isReservation(
   path: string,
   { ttl, dataLength, cversion, ephemeralOwner }: ZnodeShape,
