@@ -12,6 +12,7 @@ import { afterEach, expect, it, onTestFinished } from "vitest";
 import { startEdge } from "../support/edge.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { EtcdProcesses, hasEtcd } from "../support/etcd.ts";
+import { untilReady } from "../support/failure-scene.ts";
 import { startHub } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { killAll, oneProcess, Process, root } from "../support/processes.ts";
@@ -154,6 +155,7 @@ async function expectEvaluations(url: string, port: number): Promise<void> {
 it("[N21] an edge evaluates the flags that an event has announced", async () => {
   const ensemble = await EnsembleProcesses.start(3, { flags: oneProcess });
   const edge = await startEdge([ensemble.peerAddress("1")]);
+  await untilReady(edge);
   await expectEvaluations(ensemble.members[1]!.url, edge.port);
 });
 
