@@ -136,12 +136,7 @@ ${link}`);
 await Promise.all(members.map((member) => member.start()));
 const copse = open(urls, { name: "demo" });
 const web = readFileSync(join(examples, "config.json"), "utf8");
-const znodes = {
-  "/copse/history/config": "{}",
-  "/config/web": web,
-  [shop]: dollars,
-  "/counter": "0",
-};
+const znodes = { "/config/web": web, [shop]: dollars, "/counter": "0" };
 for (const [path, data] of Object.entries(znodes))
   await copse.create(path, data, { parents: true, timeoutMs: 30_000 });
 const failures = failuresOf({ copse, urls, members, workers, turns });

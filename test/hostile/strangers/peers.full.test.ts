@@ -239,6 +239,7 @@ describe("an unreadable log entry", () => {
       (payload) => ({ kind: "normal", payload, change: null }) as const,
     );
     const term = await metric(leader.port, "copse_term");
+    const znodes = await metric(leader.port, "copse_znodes");
     const propose = message("propose", {
       from: Number(follower.id),
       to: Number(leader.id),
@@ -256,7 +257,7 @@ describe("an unreadable log entry", () => {
     const client = await connect(ensemble.urls);
     await client.create("/after", "x");
     for (const { port } of ensemble.members)
-      await expect.poll(() => metric(port, "copse_znodes")).toBe(4);
+      await expect.poll(() => metric(port, "copse_znodes")).toBe(znodes + 1);
     await client.close();
   });
 });
