@@ -31,7 +31,8 @@ export async function playScene(
 ): Promise<SceneOutcome> {
   const clients: Copse[] = [];
   const open = async (url: string) => {
-    clients.push(await connect(url, { sessionTimeoutMs }));
+    // Each client stands for a process. In one process, their load would count as a blocked loop.
+    clients.push(await connect(url, { sessionTimeoutMs, pingThread: false }));
     return clients.at(-1)!;
   };
   try {

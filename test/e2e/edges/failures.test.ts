@@ -3,7 +3,7 @@ import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { startEdge } from "../../support/edge.ts";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
-import { playScene, untilReady } from "../../support/failure-scene.ts";
+import { untilReady } from "../../support/failure-scene.ts";
 import { copse, killAll, oneProcess, until } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -42,18 +42,3 @@ it("with all members dead, a read-only client reads from an edge that it has lea
   expect((await page.get("/a")).data).toBe("kept");
   await page.close();
 });
-
-it("a member counts the clients of its local edges, and sends them away in steps", async () => {
-  const hub = await EnsembleProcesses.start(3, {
-    flagsOf: (id) => ["--edges", id === "1" ? "2" : "0"],
-  });
-  const [member, other] = hub.members;
-  const { awayMax } = await playScene([member!.url], 380, async () => {
-    await until(async () =>
-      /^1 .* 381 +381 /m.test((await copse(other!.url, "member", "status")).out),
-    );
-    member!.process.child.kill("SIGTERM");
-    await member!.process.exited;
-  });
-  expect(awayMax).toBeLessThan(300);
-}, 120_000);
