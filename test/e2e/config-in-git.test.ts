@@ -1,6 +1,6 @@
 /** `copse apply` beside people: changes by hand, dry runs, and schemas as files. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { history } from "@copse/client/history";
@@ -254,6 +254,25 @@ describe.concurrent("drift", () => {
     expect(err).toMatch(
       /web\.yaml had a change.*Raise the limit.*\n +- +"limit": 1,\n +\+ +"limit": 2,\n$/,
     );
+  });
+
+  it("outside git, export --dir refuses to overwrite an edit, but replaces an earlier export", async () => {
+    await ada.create("/copse/history/loose", "{}", { parents: true });
+    const [folder, copy] = [folderOf({ "title.txt": "first" }), temporaryFolder("copy")];
+    const exportTo = async (to: string) => [
+      (await run("export", "/loose", "--dir", to)).code,
+      readFileSync(join(to, "title.txt"), "utf8"),
+    ];
+    const date = (to: string, ms: number) => utimesSync(join(to, "title.txt"), 0, new Date(ms));
+    await run("apply", folder, "--to", "/loose");
+    expect(await exportTo(copy)).toEqual([0, "first\n"]);
+    date(copy, Date.now() - 60_000);
+    date(write(folder, { "title.txt": "second" }), Date.now() + 60_000);
+    expect(await exportTo(folder)).toEqual([4, "second"]);
+    await run("apply", folder, "--to", "/loose");
+    await ada.set("/loose/title", "by hand");
+    expect(await exportTo(folder)).toEqual([0, "by hand\n"]);
+    expect(await exportTo(copy)).toEqual([0, "by hand\n"]);
   });
 });
 
