@@ -1,2 +1,2 @@
 /** Written by `version.js` at each release. */
-export const version = "0.16.0";
+export const version = "0.17.0";
