@@ -90,11 +90,16 @@ describe.runIf(isHere)("behind nginx", () => {
     await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
   });
 
-  /** With 4 950 children and a counter. Returns its export. */
+  /** With 4 950 children, ACLs, a default ACL and a counter. Returns its export. */
   async function largeSource(path: string): Promise<string> {
     const lines = Array.from({ length: 4_951 }, (_, at) => JSON.stringify({ path: `n${at}` }));
-    const text = `{"path":"."}\n${lines.join("\n")}`;
-    await copseWith(text, `ws://${addresses[0]}`, "import", path, "--config", configs[0]!);
+    const acl = [{ scheme: "world", id: "anyone", perms: ["read", "create", "delete", "admin"] }];
+    // One is written before the outage, and one after it.
+    for (const at of [1, 999])
+      lines[at] = JSON.stringify({ path: `n${at}`, data: "x", acl, default: acl });
+    const text = [JSON.stringify({ path: ".", acl }), ...lines].join("\n");
+    const flags = ["--unchecked", "--config", configs[0]!];
+    await copseWith(text, `ws://${addresses[0]}`, "import", path, ...flags);
     await command(0, "rm", `${path}/n0`);
     return command(0, "export", path);
   }
@@ -123,9 +128,9 @@ describe.runIf(isHere)("behind nginx", () => {
   }
 
   it.each([
-    ["Import", "create", 3, "At least 500 of 4,951 znodes are at /app/Import-create."],
-    ["Copy", "create", 3, "At least 500 of 4,951 znodes are at /app/Copy-create."],
-    ["Move", "create", 3, "At least 500 of 4,951 znodes are at /app/Move-create."],
+    ["Import", "create", 3, "At least 500 of 4,951 znodes had reached /app/Import-create."],
+    ["Copy", "create", 3, "At least 500 of 4,951 znodes had reached /app/Copy-create."],
+    ["Move", "create", 3, "At least 500 of 4,951 znodes had reached /app/Move-create."],
     [
       "Move",
       "delete",
@@ -138,6 +143,7 @@ describe.runIf(isHere)("behind nginx", () => {
     async (action, op, nth, progress) => {
       const [source, target] = ["/app/source", `/app/${action}-${op}`];
       const text = await command(0, "export", source).catch(() => largeSource(source));
+      expect(text).toMatch(/"counter":4951.*"default":/s);
       await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
       const own = await ownMember();
       const others = [0, 1, 2].filter((at) => at !== own);

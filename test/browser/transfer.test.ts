@@ -1,7 +1,7 @@
 /** Import, Copy and Move, judged by the whole output of `copse export`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { type Copse, connect } from "@copse/client";
 import { workQueue } from "@copse/recipes/work-queue";
 import type { Page } from "playwright";
 import { beforeAll, expect, it } from "vitest";
@@ -194,6 +194,45 @@ it("copies the value of the moment, and repeats a dry run that lacks a znode", a
     await confirm(page, action);
     expect(await exported(`/config/after-${action}`)).toBe(source);
   }
+  await end(opened);
+});
+
+it("an interrupted move says what is done, and stops at another client's znode", async () => {
+  await team.admin.create("/config/long");
+  const paths = Array.from({ length: 300 }, (_, at) => `/config/long/n${100 + at}`);
+  await team.admin.multi(paths.map((path) => ({ op: "create", path, data: "ours" })));
+  const source = await exported("/config/long");
+  const opened = await open("overview");
+  const { page } = opened;
+  await choose(page, "/config/long", "Move to …");
+  await dryRun(page, "/config/half");
+  await page.getByRole("group", { name: "To create" }).waitFor();
+  // After the first batch, requests fail with a known outcome. A real outage can't be timed so.
+  const outage = await page.evaluateHandle(() => {
+    const view = document.querySelector("copse-inspector") as unknown as {
+      model: { copse: Copse };
+    };
+    const { calls } = view.model.copse;
+    const { read, write } = calls;
+    const error = { brand: "copse.error", code: "UNAVAILABLE", outcome: "none" };
+    calls.write = async (message, options) => {
+      const reply = await write(message, options);
+      const fail = (): Promise<never> => Promise.reject(error);
+      Object.assign(calls, { read: fail, write: fail });
+      return reply;
+    };
+    return { end: () => void Object.assign(calls, { read, write }) };
+  });
+  await press(page, "Move");
+  await page.getByText("At least 250 of 301 znodes").waitFor();
+  await page.locator("copse-children").getByText("There is no connection.").waitFor();
+  expect(await page.getByText("Nothing was done").count()).toBe(0);
+  await outage.evaluate(({ end }) => end());
+  await team.admin.create("/config/half/n399", "theirs");
+  await press(page, "Continue");
+  await page.getByText("Another client has changed the target at /config/half/n399,").waitFor();
+  expect(await team.admin.exists("/config/half/n398")).toBeNull();
+  expect(await exported("/config/long")).toBe(source);
   await end(opened);
 });
 

@@ -57,19 +57,26 @@ export async function maySetCounters(copse: Copse): Promise<boolean> {
   return (await copse.standing()).isAdmin;
 }
 
-/** @throws CopseError */
+/**
+ * `from` is the number of znodes that an earlier attempt has written. They only get their counters.
+ * @throws CopseError
+ */
 export async function writeImport(
   copse: Copse,
   top: string,
   znodes: readonly CarriedZnode[],
-  { counters = true, ...options }: Omit<WriteSubtreeOptions, "overwritesAcls">,
+  {
+    counters = true,
+    from = 0,
+    ...options
+  }: Omit<WriteSubtreeOptions, "overwritesAcls"> & { readonly from?: number },
 ): Promise<Written> {
   const counted = znodes.filter(({ counter = 0, isEphemeral }) => counter > 0 && !isEphemeral);
   const isDirect = counters && counted.length > 0 && (await maySetCounters(copse));
   const terms = { ...options, overwritesAcls: true, counters: isDirect };
-  const totals = await writeSubtree(copse, top, znodes, terms);
+  const totals = await writeSubtree(copse, top, znodes.slice(from), terms);
   // A folder that was skipped may have got children with higher numbers than its own.
-  if (counters && (!isDirect || totals.skipped > 0))
+  if (counters && (!isDirect || totals.skipped + from > 0))
     await inBatches(
       counted,
       ({ path, counter }) => raiseCounter(copse, absolutePath(top, path), counter!, options.signal),

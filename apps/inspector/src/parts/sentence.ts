@@ -17,9 +17,10 @@ export function sentence(error: unknown): string {
     case "SESSION_EXPIRED":
     case "UNAVAILABLE":
     case "CLOSED":
+      // The failed request may be a read, or follow other writes, so nothing is said about those.
       return error.outcome === "unknown"
         ? "The connection was lost before the reply: the change may or may not have been made. Check before you try again."
-        : "There is no connection. Nothing was done.";
+        : "There is no connection.";
     case "NO_HISTORY":
       return "The history does not reach back that far.";
     case "NO_CHILDREN_FOR_EPHEMERALS":

@@ -1,13 +1,21 @@
 /**
  * Carries out a plan. A run that was interrupted knows how far it got, and can be continued.
  *
- * Invariant: a move deletes only znodes that are unchanged, and whose exact copy it has seen.
+ * Invariants: a run continues only if the source and the znodes that it has written are unchanged,
+ * and no other client has taken one of its paths. A move deletes only znodes that are unchanged, and
+ * whose exact copy it has seen.
  */
 import { readExport, writeImport } from "@copse/analysis/transfer";
 import { type Copse, isCopseError } from "@copse/client";
-import { patiently } from "@copse/client/internal";
+import { contentsOf, patiently } from "@copse/client/internal";
 import { absolutePath } from "@copse/client/path";
-import type { CarriedZnode, Conflict, Written } from "@copse/client/subtree";
+import {
+  type CarriedZnode,
+  type Conflict,
+  readSubtree,
+  type Written,
+  withAcls,
+} from "@copse/client/subtree";
 import { formatSubtree } from "@copse/client/subtree-text";
 import { spelledOut } from "../parts/names.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
@@ -16,8 +24,10 @@ import type { TransferPlan } from "./transfer-plan.ts";
 /** Every hub accepts this many guards. */
 const [deletedAtOnce, guardsMax] = [5_000, 16];
 const raceCodes = ["BAD_VERSION", "NOT_EMPTY", "NO_NODE", "GUARD_FAILED"] as const;
+const noContents = { znodes: [], ephemerals: [] };
 const changedMeanwhile =
   "The source was changed after it was copied, so its remaining znodes were not deleted.";
+const startAgain = "so nothing more was written. Close this dialog, and start with a new dry run.";
 
 export class TransferRun {
   readonly plan: TransferPlan;
@@ -26,6 +36,9 @@ export class TransferRun {
   /** `idle` as long as nothing can have been written. */
   phase: "idle" | "writing" | "copied" | "deleting" = "idle";
   readonly #conflict: Conflict;
+  #skipped = 0;
+  /** The outcome of a batch was unknown, so more than `done` znodes may be written. */
+  #isUnsure = false;
 
   constructor(plan: TransferPlan, conflict: Conflict) {
     this.plan = plan;
@@ -37,33 +50,64 @@ export class TransferRun {
     const { znodes, top, source } = this.plan;
     if (this.phase === "idle") return "Nothing was written.";
     return this.phase === "writing"
-      ? `What was written so far stays. At least ${numberOf(this.done)} of ${countOf(znodes.length, "znode")} are at ${spelledOut(top)}.`
+      ? `What was written so far stays. At least ${numberOf(this.done)} of ${countOf(znodes.length, "znode")} had reached ${spelledOut(top)}.`
       : `The copy is at ${spelledOut(top)}.${this.phase === "deleting" ? ` All or a part of ${spelledOut(source!)} may remain.` : ""}`;
   }
 
   /** Returns the outcome in words. */
   async run(copse: Copse, signal: AbortSignal, onProgress: () => void): Promise<string> {
-    const { what, top, znodes, present } = this.plan;
+    const { what, top, znodes } = this.plan;
+    // After an outage, this member may be behind.
+    if (this.phase !== "idle") await patiently(() => copse.sync(), signal);
+    if (this.phase === "writing") await this.#checkProgress(copse);
     if (this.phase === "idle" || this.phase === "writing") {
-      // What exists since the first attempt is that attempt's own work.
-      const conflict =
-        this.#conflict === "fail" && this.phase === "writing" ? "skip" : this.#conflict;
+      const [from, skippedBefore] = [this.done, this.#skipped];
       const count = ({ written, skipped }: Written): void => {
-        this.done = Math.max(this.done, written + skipped);
+        this.done = from + written + skipped;
+        this.#skipped = skippedBefore + skipped;
         this.phase = "writing";
         onProgress();
       };
-      await writeImport(copse, top, znodes, { conflict, signal, onProgress: count }).catch(
-        (error: unknown) => {
-          if (isCopseError(error) && error.outcome === "unknown") this.phase = "writing";
-          throw error;
-        },
-      );
+      const options = { from, conflict: this.#conflict, signal, onProgress: count };
+      await writeImport(copse, top, znodes, options).catch((error: unknown) => {
+        if (isCopseError(error) && error.outcome === "unknown")
+          [this.phase, this.#isUnsure] = ["writing", true];
+        throw error;
+      });
       this.phase = "copied";
     }
     if (what === "move") await this.#deleteSource(copse, signal);
-    const left = this.#conflict === "skip" ? present.length : 0;
+    const left = this.#skipped;
     return `${countOf(znodes.length - left, "znode")} written${left > 0 ? `, ${numberOf(left)} left as they were` : ""}.`;
+  }
+
+  /** Throws if another client has interfered. Adds a batch whose reply was lost to `done`. */
+  async #checkProgress(copse: Copse): Promise<void> {
+    const { source, top, znodes } = this.plan;
+    if (source !== null) {
+      const now = await readExport(copse, source).catch(orMissing(noContents));
+      if (textOf(now.znodes) !== textOf(znodes)) throw `The source has changed, ${startAgain}`;
+    }
+    const present = new Set(this.plan.present);
+    const paths = znodes.map(({ path }) => absolutePath(top, path));
+    const isKept = (path: string): boolean =>
+      path === "/" || (this.#conflict === "skip" && present.has(path));
+    // The other znodes below the target need not be readable.
+    const own = new Set(paths.filter((path) => !isKept(path)));
+    const live = await readSubtree(copse, top).catch(orMissing([]));
+    const ownLive = live.filter(({ path }) => own.has(path));
+    const target = await withAcls(copse, top, contentsOf(top, ownLive, true).znodes);
+    const byPath = new Map(target.map((znode) => [znode.path, znode]));
+    for (const [at, znode] of znodes.entries()) {
+      const [path, found] = [paths[at]!, byPath.get(znode.path)];
+      const isNew = !present.has(path);
+      const isDone = isKept(path) || (found !== undefined && isWritten(znode, found, isNew));
+      if (at === this.done && isDone && this.#isUnsure) {
+        this.done++;
+        if (isKept(path)) this.#skipped++;
+      } else if (at < this.done ? !isDone : isNew && found !== undefined)
+        throw `Another client has changed the target at ${spelledOut(path)}, ${startAgain}`;
+    }
   }
 
   /** Children first. */
@@ -72,10 +116,7 @@ export class TransferRun {
     const source = this.plan.source!;
     if (textOf((await readExport(copse, top)).znodes) !== textOf(znodes))
       throw "The copy differs from the source, so the source was not deleted.";
-    const left = await readExport(copse, source).catch((error: unknown) => {
-      if (!isCopseError(error, "NO_NODE")) throw error;
-      return { znodes: [], ephemerals: [] };
-    });
+    const left = await readExport(copse, source).catch(orMissing(noContents));
     const stateOf = ({ path, read, counter }: CarriedZnode): string => `${read} ${counter} ${path}`;
     const copied = new Set(znodes.map(stateOf));
     const isWhole = left.znodes.length === znodes.length || this.phase === "deleting";
@@ -104,4 +145,26 @@ export class TransferRun {
 
 function textOf(znodes: readonly CarriedZnode[]): string {
   return [...formatSubtree(znodes, "")].slice(1, -1).sort().join("\n");
+}
+
+/** Compares data and ACLs. An ACL that `wanted` lacks is inherited, or kept by an overwrite. */
+function isWritten(wanted: CarriedZnode, found: CarriedZnode, isNew: boolean): boolean {
+  const acl = wanted.kind?.acl;
+  const defaultAcl = wanted.defaultAcl ?? (isNew && acl ? undefined : found.defaultAcl);
+  const lineOf = (data: CarriedZnode["data"], ...acls: unknown[]): string =>
+    // A file may have a text as base64, and the fields of an ACL in any order.
+    textOf([
+      { path: ".", data: typeof data === "string" ? new TextEncoder().encode(data) : data },
+    ]) + JSON.stringify(acls, ["perms", "all", "scheme", "id"]);
+  return (
+    lineOf(wanted.data, acl ?? found.kind?.acl, defaultAcl) ===
+    lineOf(found.data, found.kind?.acl, found.defaultAcl)
+  );
+}
+
+function orMissing<T>(empty: T): (error: unknown) => T {
+  return (error) => {
+    if (!isCopseError(error, "NO_NODE")) throw error;
+    return empty;
+  };
 }
