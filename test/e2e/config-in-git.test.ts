@@ -274,6 +274,32 @@ describe.concurrent("drift", () => {
     expect(await exportTo(folder)).toEqual([0, "by hand\n"]);
     expect(await exportTo(copy)).toEqual([0, "by hand\n"]);
   });
+
+  it("outside git, export --dir spares an edit that is older than a colleague's apply", async () => {
+    const folder = folderOf({ "title.txt": "first" });
+    await run("apply", folder, "--to", "/h/team");
+    write(folder, { "title.txt": "mine" });
+    await run("apply", folderOf({ "title.txt": "theirs" }), "--to", "/h/team");
+    expect((await run("export", "/h/team", "--dir", folder)).code).toBe(4);
+    expect(readFileSync(join(folder, "title.txt"), "utf8")).toBe("mine");
+  });
+
+  it("outside git, export --dir replaces its own files after each apply", async () => {
+    const copy = temporaryFolder("nightly");
+    for (const title of ["first", "second", "third"]) {
+      await run("apply", folderOf({ "title.txt": title }), "--to", "/h/nightly");
+      expect((await run("export", "/h/nightly", "--dir", copy)).code).toBe(0);
+    }
+    expect(readFileSync(join(copy, "title.txt"), "utf8")).toBe("third\n");
+  });
+
+  it("outside git, export --dir spares an edit that apply would refuse", async () => {
+    const folder = folderOf({ "web.json": '{"limit":1}' });
+    await run("apply", folder, "--to", "/h/typo");
+    write(folder, { "web.json": '{"limit":2,}' });
+    expect((await run("export", "/h/typo", "--dir", folder)).code).toBe(4);
+    expect(readFileSync(join(folder, "web.json"), "utf8")).toBe('{"limit":2,}');
+  });
 });
 
 describe.concurrent("a schema", () => {
