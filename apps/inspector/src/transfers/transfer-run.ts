@@ -2,8 +2,8 @@
  * Carries out a plan. A run that was interrupted knows how far it got, and can be continued.
  *
  * Invariants: a run continues only if the source and the znodes that it has written are unchanged,
- * and no other client has taken one of its paths. A move deletes only znodes that are unchanged, and
- * whose exact copy it has seen.
+ * and no other client has taken one of its paths. A move deletes only znodes that are unchanged,
+ * and whose exact copy it has seen.
  */
 import { readExport, writeImport } from "@copse/analysis/transfer";
 import { type Copse, isCopseError } from "@copse/client";
