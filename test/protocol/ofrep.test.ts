@@ -92,16 +92,20 @@ describe.each(transports)("by %s", (transport) => {
 
   it("[N20] evaluates all flags, and an invalid flag fails alone", async () => {
     const { admin, post } = await start();
-    const deep = `${"[".repeat(50_000)}${"]".repeat(50_000)}`;
-    await admin.set("/config/flags", `${JSON.stringify(flags).slice(0, -1)},"deep":${deep}}`);
-    const each = [...Object.keys(flags), "deep"].map(async (key) =>
+    const levels = { nested: 1_000, deep: 1_100, deepest: 50_000 };
+    const lists = Object.entries(levels).map(
+      ([key, count]) => `"${key}":${"[".repeat(count)}${"]".repeat(count)}`,
+    );
+    await admin.set("/config/flags", `${JSON.stringify(flags).slice(0, -1)},${lists}}`);
+    const each = Object.keys({ ...flags, ...levels }).map(async (key) =>
       (await post(`${evaluate}/${encodeURIComponent(key)}`)).json(),
     );
     const all = (await (await post(evaluate)).json()).flags as Record<string, unknown>[];
-    expect(all).toEqual(await Promise.all(each));
+    expect(JSON.stringify(all)).toBe(JSON.stringify(await Promise.all(each)));
     expect(all.filter((one) => "errorCode" in one).map(({ key }) => key)).toEqual([
       "invalid",
       "deep",
+      "deepest",
     ]);
   });
 

@@ -29,6 +29,7 @@ export {
   keySuffixIn,
 } from "./layouts/jobs.ts";
 export * from "./layouts/limit-settings.ts";
+export { isNestedTooDeeply } from "./layouts/nesting.ts";
 export {
   fleetIn,
   fleetText,

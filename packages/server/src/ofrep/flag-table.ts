@@ -15,6 +15,7 @@ import {
   flagMetadataOf,
   flagsIn,
   isDisabled,
+  isNestedTooDeeply,
   type JsonFields,
   resolveFlag,
   resolveShare,
@@ -122,14 +123,13 @@ class PreparedFlag {
   #written(found: FlagResolution | FlagFailure): FlagAnswer {
     const key = this.#key;
     if ("errorCode" in found) return { status: 400, json: JSON.stringify({ key, ...found }) };
-    // OFREP lacks that reason. An answer without a value selects the caller's default.
-    const reason = found.reason === "DEFAULT" ? "STATIC" : found.reason;
-    const metadata = flagMetadataOf(this.#flag);
-    try {
-      return { status: 200, json: JSON.stringify({ key, ...found, reason, metadata }) };
-    } catch {
+    if (isNestedTooDeeply(found.value)) {
       const errorDetails = `the value of flag ${key} has too many levels`;
       return this.#written({ errorCode: "PARSE_ERROR", errorDetails });
     }
+    // OFREP lacks that reason. An answer without a value selects the caller's default.
+    const reason = found.reason === "DEFAULT" ? "STATIC" : found.reason;
+    const metadata = flagMetadataOf(this.#flag);
+    return { status: 200, json: JSON.stringify({ key, ...found, reason, metadata }) };
   }
 }

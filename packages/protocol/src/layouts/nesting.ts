@@ -1,4 +1,4 @@
-/** Any client may have written a registration, and `JSON.stringify` throws on a deep value. */
+/** Any client may have written a value, and `JSON.stringify` may throw on a deep value. */
 
 const nestingMax = 1_000;
 
