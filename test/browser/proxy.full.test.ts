@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { launch } from "../support/chromium.ts";
-import { temporaryFolder } from "../support/hub.ts";
+import { aclOnlyRulesFile, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
 import { mayUse } from "../support/machine.ts";
 import { command, freePort, killAll, Process, until } from "../support/processes.ts";
@@ -46,6 +46,8 @@ describe.runIf(isHere)("behind nginx, below a path", () => {
       `wss://${outside}`,
       "--identity",
       identity,
+      "--first-rules",
+      aclOnlyRulesFile,
       "--log-level",
       "error",
     ];

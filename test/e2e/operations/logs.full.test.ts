@@ -69,8 +69,10 @@ it("names clients that connect, are refused, or read too slowly", async () => {
   const port = await freePort();
   const hub = await serve(temporaryFolder("named"), port, "--log-level", "debug");
   const client = await connect(hub.url, { name: "billing worker" });
+  // The member writes its first histories as a client.
+  const others = ["", "copse serve"];
   const lines = (kind: string): Line[] =>
-    linesOf(hub.process.err).filter((line) => line.event === kind && line.name !== "");
+    linesOf(hub.process.err).filter(({ event, name }) => event === kind && !others.includes(name!));
   await expect(client.get("/missing")).rejects.toMatchObject({ code: "NO_NODE" });
   const session = client.sessionId!;
   await until(async () => lines("refused").length > 0);
