@@ -288,7 +288,8 @@ describe.concurrent("drift", () => {
     const copy = temporaryFolder("nightly");
     for (const title of ["first", "second", "third"]) {
       await run("apply", folderOf({ "title.txt": title }), "--to", "/h/nightly");
-      expect((await run("export", "/h/nightly", "--dir", copy)).code).toBe(0);
+      const { code, err } = await run("export", "/h/nightly", "--dir", copy);
+      expect([code, err]).toEqual([0, expect.not.stringContaining("warning")]);
     }
     expect(readFileSync(join(copy, "title.txt"), "utf8")).toBe("third\n");
   });
