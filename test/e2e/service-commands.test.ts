@@ -379,6 +379,18 @@ it("a list that shrinks to one host keeps its last newline, also over a restart"
   expect(textOf("hosts")).toBe("c\n");
 });
 
+it("an emptied list has no line, and its next host has a newline", async () => {
+  await admin.create("/config/spares", "a\nb", { parents: true });
+  const follower = begin("reader", "follow", "/config/spares", "--file", "spares");
+  await follower.printed(/updated/);
+  await admin.set("/config/spares", "");
+  await follower.printed(/(updated.*){2}/s);
+  expect(textOf("spares")).toBe("");
+  await admin.set("/config/spares", "c");
+  await follower.printed(/(updated.*){3}/s);
+  expect(textOf("spares")).toBe("c\n");
+});
+
 it("follow adds no newline to applied JSON, or to a single line", async () => {
   const texts = { limits: JSON.stringify({ limit: 1 }, null, 2), password: "secret" };
   const folder = temporaryFolder("exact");
