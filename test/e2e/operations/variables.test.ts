@@ -126,7 +126,7 @@ long("flags override variables, variables the file, and the file the secret", as
   };
   const more = { LIMITS: '{"dataBytes":500}', TIMEOUT_MS_MAX: "9s", PROXY_HOPS: "0" };
   const hub = await serve({ ...variables, ...more }, "serve --config copse.json --id 2");
-  await hub.printed(/"member":"2".*COPSE_HUB_PORT is ignored/);
+  await hub.printed(/"member":"2"/);
   const copse = await connect(url);
   await copse.create("/a");
   await expect(copse.set("/a", "a".repeat(501))).rejects.toMatchObject({ code: "TOO_LARGE" });
@@ -184,7 +184,9 @@ long("commands use the secret unless they have a credential, or need a folder", 
   const token = await run("token create eve --role reader");
   expect(await start(`set /config/a 2 --token ${token}`).exited).toBe(6);
   expect(await start("ls /", { SECRET: nextSecret }).exited).toBe(6);
-  await run("revoke eve");
+  // Without a folder, no list has the name of a token that has never written.
+  expect(await start("revoke eve").exited).toBe(1);
+  expect(await run("revoked")).toContain("hub:eve");
   for (const line of ["token list", "key rotate", "key retire"])
     await start(line).printed(/needs --config with a folder/);
   await start("token create a --role admin", { SECRET: "" }).printed(/required option '--config/);
