@@ -192,7 +192,7 @@ const step = fc.tuple(
 
 it("[Y23] [Y27] views agree under random logins, outages and broken values", {
   tags: "slow",
-  timeout: 300_000,
+  timeout: sized(300_000, 2_400_000),
 }, async () => {
   const steps = fc.array(step, { minLength: 5, maxLength: 25 });
   const property = fc.asyncProperty(fc.boolean(), steps, async (readOnly, all) => {

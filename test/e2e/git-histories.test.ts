@@ -125,7 +125,7 @@ async function play(steps: readonly Step[], to: string, seen: Set<string>): Prom
 }
 
 it("loses no hotfix, and refuses nothing else but stale commits", {
-  timeout: 600_000,
+  timeout: sized(600_000, 2_400_000),
 }, async () => {
   const seen = new Set<string>();
   const histories = fc.sample(fc.array(step, { minLength: 14, maxLength: 20 }), {
