@@ -99,6 +99,6 @@ long("a dead member has no zxid", async () => {
   const [alive, , dead] = ensemble.members;
   await dead!.process!.kill9();
   const hub = `ws://127.0.0.1:${alive!.port}`;
-  await until(async () => /down +0 /.test(await piped("member list", hub)));
+  await until(async () => /down +– /.test(await piped("member list", hub)));
   expect(await shown("member list", {}, hub)).toMatch(/down +– /);
 });
