@@ -59,7 +59,8 @@ export async function followRunbooks(
   }
   expect(await type("copse get /config/limit; copse ls /jobs/mail/jobs")).toMatch(/^1\njob-\d+\n$/);
   await worker.kill9();
+  // The killed worker holds its key until its session expires.
   await type(
-    "copse drain 3 --off; copse rm /jobs/bots --recursive; copse rm /jobs/mail --recursive",
+    "copse drain 3 --off; copse rm /jobs/bots --recursive --force; copse rm /jobs/mail --recursive",
   );
 }
