@@ -2,8 +2,8 @@
  * `npm run audit`: checks the libraries that users receive for known vulnerabilities. The command
  * and the inspector bundle them, so a user's own `npm audit` can't see them.
  *
- * `pnpm audit` doesn't do this job: bundled libraries are development dependencies, like our tools,
- * and pnpm 10 asks an endpoint that npm has retired. So npm gets a lockfile of what was bundled.
+ * `pnpm audit` doesn't do this job: bundled libraries are development dependencies, like our tools.
+ * So npm gets a lockfile of what was bundled.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -88,9 +88,8 @@ export function toolOf(name, folder = ".") {
 }
 
 export function checkNode() {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > 20 || (major === 20 && minor >= 19)) return;
-  console.error(`copse needs Node 20.19 or newer; this is ${process.versions.node}.`);
+  if (Number.parseInt(process.versions.node, 10) >= 26) return;
+  console.error(`copse needs Node 26 or newer; this is ${process.versions.node}.`);
   process.exit(1);
 }
 
@@ -107,7 +106,7 @@ export function install(needed = "all") {
   done("installed", [versions, ...filters].join(" "), "node_modules", () => {
     showProgress(isAll ? "installing dependencies and tools" : "installing dependencies");
     // Tools are development dependencies; and the root's own `prepare` calls this file.
-    const flags = ["--frozen-lockfile", "--prod=false", "--ignore-scripts"];
+    const flags = ["--frozen-lockfile", "--ignore-scripts"];
     pnpm(["install", ...flags, ...filters], { quiet: true });
     linkCommand();
     linkPackages();

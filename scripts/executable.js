@@ -3,7 +3,7 @@
  * and the licenses of its parts. The file is this Node with the command inside, so it runs on the
  * kind of machine that built it.
  */
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { prepare, root, run } from "./bootstrap.js";
 import { notices } from "./notices.js";
@@ -39,25 +39,20 @@ const texts = [
 const licenses = ["# copse\n", ...texts, "# Node.js\n", nodeLicense()].join("\n");
 writeFileSync(built("copse-licenses.md"), licenses);
 
+const folder = resolve(process.env.INIT_CWD ?? ".", destination);
+mkdirSync(folder, { recursive: true });
+const file = join(folder, "copse");
 const settings = {
   main: built("copse.cjs"),
-  output: built("copse.blob"),
+  output: file,
   disableExperimentalSEAWarning: true,
   useCodeCache: true,
   // People copy the executable without the file beside it.
   assets: { "copse-licenses.md": built("copse-licenses.md") },
 };
 writeFileSync(built("sea.json"), JSON.stringify(settings));
-run(process.execPath, ["--experimental-sea-config", built("sea.json")], quiet);
-
-const folder = resolve(process.env.INIT_CWD ?? ".", destination);
-mkdirSync(folder, { recursive: true });
-const file = join(folder, "copse");
-copyFileSync(process.execPath, file);
+run(process.execPath, ["--build-sea", built("sea.json")], quiet);
 writeFileSync(`${file}-licenses.md`, licenses);
-// The name of the mark that Node looks for in its own file.
-const mark = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
-run(tool("postject"), [file, "NODE_SEA_BLOB", settings.output, "--sentinel-fuse", mark], quiet);
 console.log(`On Linux (${process.arch}), without Node: ${file} serve`);
 
 /** Returns a link if this Node was installed without its licence. */

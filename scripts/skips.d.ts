@@ -2,4 +2,5 @@
 export function excusedSkips(
   skipped: Readonly<Record<string, number>>,
   hasOracles: boolean,
+  hasUws?: boolean,
 ): number;

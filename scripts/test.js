@@ -6,7 +6,7 @@
  *     --full        all tests, with the sizes of `test:full`
  *     --shard NAME  one part of the tests (`shards.js`)
  *     --fresh       a long run doesn't resume (`long-run.js`)
- *     --no-skips    a skipped test counts as failed, unless it needs a missing ../shared/oracles
+ *     --no-skips    a skipped test counts as failed, except for those of `skips.js`
  *
  * Other arguments go to vitest. The last line is `N passed, N failed`, followed by `, N skipped` if
  * tests were skipped. Formatting counts as one test, and so does each of the three type checks.
@@ -130,7 +130,8 @@ function printSummary() {
   const { passed, failed, skipped } = summary;
   const skips = Object.values(skipped).reduce((sum, count) => sum + count, 0);
   const hasOracles = existsSync(join(root, "../shared/oracles"));
-  const allowed = areSkipsFailures ? excusedSkips(skipped, hasOracles) : skips;
+  const hasUws = existsSync(join(root, "node_modules/uWebSockets.js"));
+  const allowed = areSkipsFailures ? excusedSkips(skipped, hasOracles, hasUws) : skips;
   const failures = failed.length + skips - allowed;
   console.log();
   for (const [file, error] of run?.retried ?? [])

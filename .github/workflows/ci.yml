@@ -24,13 +24,9 @@ jobs:
       - run: .github/check-commits.sh "origin/$GITHUB_BASE_REF"
 
   all:
-    name: Node ${{ matrix.node }}
+    name: Linux
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -38,7 +34,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - name: What the tests drive besides copse
         run: sudo apt-get update && xargs -a .ci/packages sudo apt-get install --yes --no-install-recommends libcurator-recipes-java
       # Without root, so some tests are skipped. The nightly workflow runs them.
@@ -55,7 +51,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: Install from git, and use the client, the command and a hub
         shell: bash
         working-directory: ${{ runner.temp }}
@@ -77,6 +73,6 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: What needs neither Linux nor ZooKeeper
         run: npm test -- packages test/contracts test/protocol test/exactly-once

@@ -37,7 +37,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       # Root installs the programs that the tests need, mounts disks and creates networks.
       - run: sudo env "PATH=$PATH" "COPSE_SCALE=$SCALE" npm run test:full -- --shard ${{ matrix.shard }}
@@ -53,7 +53,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: COPSE_SEEDS=100 npm run test:full -- rollout-figures
 
   uws:
@@ -66,17 +66,21 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: node scripts/install.js
-      - name: Replace the build that the other jobs test
+      - name: Install it, because npm has no build for this Node
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release download --repo uNetworking/uWebSockets.js --archive tar.gz --output "$RUNNER_TEMP/uws.tgz"
-          rm node_modules/uWebSockets.js
           mkdir node_modules/uWebSockets.js
           tar -xzf "$RUNNER_TEMP/uws.tgz" --strip-components 1 -C node_modules/uWebSockets.js
       - run: sudo env "PATH=$PATH" COPSE_TRANSPORT=uws npm test -- --no-skips contracts/listener protocol/http protocol/long-values protocol/timeouts protocol/znodes e2e/transport
+      - name: The other tests that run over both transports
+        run: |
+          sudo apt-get update
+          sudo env "PATH=$PATH" npm run test:full -- --no-skips protocol/forwarded protocol/ofrep protocol/security \
+            bad-input-uws strangers/connections strangers/memory operations/status e2e/shared-caches e2e/proxies
 
   mutants:
     name: mutants of ${{ matrix.package }}
@@ -90,5 +94,5 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run mutants -- packages/${{ matrix.package }}

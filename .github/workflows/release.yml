@@ -42,12 +42,12 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-      - run: npx --yes pnpm@10 install --frozen-lockfile
+          node-version: 26
+      - run: npx --yes pnpm@12 install --frozen-lockfile
       - name: Open the release's pull request
         uses: changesets/action@v1
         with:
-          version: npx --yes pnpm@10 version-packages
+          version: npx --yes pnpm@12 version-packages
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
 
@@ -59,11 +59,11 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-      - run: npx --yes pnpm@10 install --frozen-lockfile
+          node-version: 26
+      - run: npx --yes pnpm@12 install --frozen-lockfile
       - name: Build the single executable and the packages
         run: |
-          npx --yes pnpm@10 release:executable "$RUNNER_TEMP/release/executable"
+          npx --yes pnpm@12 release:executable "$RUNNER_TEMP/release/executable"
           .github/pack.sh "$RUNNER_TEMP/release/packages"
       - uses: actions/upload-artifact@v7
         with:
@@ -84,7 +84,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: .github/build-image.sh ${{ matrix.architecture }} "$RUNNER_TEMP/image"
       - uses: actions/upload-artifact@v7
         with:
@@ -106,7 +106,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           # Trusted publishing needs npm 11.5.1. No registry-url: its .npmrc would demand a token.
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v7
         with:
           pattern: release*

@@ -39,7 +39,7 @@ export default defineConfig({
   ssr: { noExternal: true },
   build: {
     ssr: true,
-    target: "node20.19",
+    target: "node26",
     minify: false,
     license: { fileName: "licenses.md" },
     rolldownOptions: {

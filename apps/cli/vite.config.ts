@@ -54,7 +54,7 @@ export default defineConfig({
   ssr: { noExternal: true, external: optional },
   build: {
     ssr: true,
-    target: "node20.19",
+    target: "node26",
     // Keeps stack traces readable.
     minify: false,
     license: { fileName: "licenses.md" },

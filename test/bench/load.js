@@ -237,7 +237,7 @@ async function fanOut() {
   }
   const changeFor = async (ms) => {
     const times = [];
-    for (const until = performance.now() + ms; performance.now() < until; ) {
+    for (const until = performance.now() + ms; performance.now() < until;) {
       got = 0;
       const sentAt = performance.now();
       const round = new Promise((resolve) => {

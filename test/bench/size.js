@@ -124,7 +124,7 @@ const before = await snapshots();
 if (system === "copse") await figures();
 const snapshotFrom = performance.now();
 // Grows the log until the next snapshot, which is written at the same time.
-for (let isOver = false; !isOver; ) {
+for (let isOver = false; !isOver;) {
   let left = 20_000;
   await pipelined(
     connection,

@@ -2,7 +2,7 @@
  * Types and clicks at random in generated forms. The stored value must differ from the old value
  * in exactly the places that the review lists, and as it lists them.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Page } from "playwright";
 import { expect, it } from "vitest";
 import { seed } from "../support/seed.ts";
@@ -115,7 +115,7 @@ it(`stores what the review lists (seed ${seed})`, async () => {
     maxLength: 8,
     selector: ([pick]) => pick,
   });
-  const cases = fc.sample(fc.tuple(groups(1), steps), { seed, numRuns: sized(6, 40) });
+  const cases = await fc.sample(fc.tuple(groups(1), steps), { seed, numRuns: sized(6, 40) });
   let saves = 0;
   for (const [at, [{ schema, value }, actions]] of cases.entries()) {
     const path = `/config/${at}-${at % 3 === 2 ? "flags" : "form"}`;

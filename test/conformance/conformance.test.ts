@@ -4,7 +4,7 @@
  * COPSE_SEED repeats a run. A failing script is shortened as far as possible.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { killAll } from "../support/processes.ts";
 import { seed } from "../support/seed.ts";
@@ -40,7 +40,7 @@ describe("copse answers like ZooKeeper", () => {
       if (!isHere) return;
       let operations = 0;
       let failedAt: number | null = null;
-      const property = fc.asyncProperty(scriptsOf(about), async (steps) => {
+      const property = fc.property(scriptsOf(about), async (steps) => {
         if (failedAt !== null && performance.now() - failedAt > shrinkMs) return;
         try {
           operations += await play(steps, stores);

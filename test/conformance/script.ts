@@ -6,7 +6,7 @@
  * unreadable znodes (CVE-2024-23944).
  */
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Request } from "./store.ts";
 
 interface AclItem {

@@ -3,7 +3,7 @@
  * ZooKeeper 3.8 and copse.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort, killAll } from "../support/processes.ts";
@@ -52,11 +52,15 @@ describe("copse is a ZooKeeper for its clients", () => {
     it(`in random scripts about ${about}`, { timeout: 3_600_000 }, async () => {
       if (!isHere) return;
       let operations = 0;
-      const property = fc.asyncProperty(scriptsOf(about), async (steps) => {
+      const property = fc.property(scriptsOf(about), async (steps) => {
         operations += await play(steps, stores);
       });
       const numRuns = Math.ceil(operationsMin / 2 / stepsMin);
-      await fc.assert(property, { seed, numRuns, interruptAfterTimeLimit: 3_000_000 });
+      await fc.assert(property, {
+        seed,
+        numRuns,
+        plugins: [fc.interruptAfterTimeLimit(3_000_000)],
+      });
       console.log(`${operations} operations about ${about} agree; again with COPSE_SEED=${seed}`);
       expect(operations).toBeGreaterThanOrEqual(operationsMin / 2);
     });

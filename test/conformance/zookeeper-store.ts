@@ -128,7 +128,7 @@ class ZooKeeperSession implements StoreSession {
     this.#isConnected = false;
     this.#rest = Buffer.alloc(0);
     this.#socket = createConnection({ port: this.#port, host: "127.0.0.1", noDelay: true });
-    this.#socket.on("data", (chunk) => this.#received(chunk)).on("error", () => {});
+    this.#socket.on("data", (chunk: Buffer) => this.#received(chunk)).on("error", () => {});
     this.#socket.on("close", () => {
       for (const { reject } of this.#waiting.splice(0))
         reject(new Error("ZooKeeper closed the connection"));

@@ -36,7 +36,7 @@ async function queueOf(
     [...rig.processes.flatMap((process) => process.errors), ...logged.mock.calls].map(String);
   /** Starts a process whenever the last one has crashed and its session has expired. */
   const supervise = async (ms: number) => {
-    for (const end = rig.hub.now() + ms; rig.hub.now() < end; ) {
+    for (const end = rig.hub.now() + ms; rig.hub.now() < end;) {
       if (!rig.processes.at(-1)?.isAlive) rig.start();
       await rig.hub.advance(6_000);
     }

@@ -5,7 +5,7 @@ import { liveValues } from "@copse/client/server";
 import { carrySubtree } from "@copse/client/subtree";
 import { treeCache } from "@copse/recipes/tree-cache";
 import { TestEnsemble } from "@copse/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { originOf } from "../../packages/react/src/origin.ts";
 import { sized } from "../support/sizes.ts";
@@ -195,7 +195,7 @@ it("[Y23] [Y27] views agree under random logins, outages and broken values", {
   timeout: sized(300_000, 2_400_000),
 }, async () => {
   const steps = fc.array(step, { minLength: 5, maxLength: 25 });
-  const property = fc.asyncProperty(fc.boolean(), steps, async (readOnly, all) => {
+  const property = fc.property(fc.boolean(), steps, async (readOnly, all) => {
     const { hub, admin } = await world();
     let user: string | null = "ann";
     const auth = () => (user === null ? [] : [login(user)]);

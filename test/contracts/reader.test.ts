@@ -5,7 +5,7 @@ import { openReader, type ReaderOptions } from "@copse/client/reader";
 import { subscribers, withdraw } from "@copse/client/subscribers";
 import { rollout } from "@copse/recipes/rollout";
 import { TestEnsemble } from "@copse/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isFull } from "../support/sizes.ts";
 
@@ -465,7 +465,7 @@ it("[N17] with late, repeated, cached and lost answers, it never goes back, and 
     fc.array(step, { maxLength: 20, size: "max" }),
     fc.array(fault, { maxLength: 60, size: "max" }),
   ] as const;
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom("auto", "http"),
     ...lists,
     async (transport, steps, faults) => {

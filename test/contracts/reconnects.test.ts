@@ -75,7 +75,7 @@ it("[U5] an observer gets each missed transaction once and whole, wherever its r
   const { seen: whole } = await observedWithCut(Number.POSITIVE_INFINITY);
   expect(whole).toEqual(["state", expect.stringContaining(",created /a/b/c"), "changed /a"]);
   let frames = 0;
-  for (let wasCut = true; wasCut; ) {
+  for (let wasCut = true; wasCut;) {
     const observed = await observedWithCut(++frames);
     expect(observed.seen, `cut after ${frames} frames`).toEqual(whole);
     wasCut = observed.wasCut;

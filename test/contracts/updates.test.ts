@@ -8,7 +8,7 @@ import { edit } from "@copse/client/immer";
 import { sealed } from "@copse/client/sealed";
 import { defineFlags, flagValue } from "@copse/openfeature/values";
 import { TestEnsemble } from "@copse/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { produce } from "immer";
 import * as v from "valibot";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -424,7 +424,7 @@ it("generated updates give each unknown field to its owner, or fail", { tags: "s
   const counts = { right: 0, refused: 0 };
   const schema = z.object({ a: z.array(user), b: z.array(user) });
   const steps = fc.array(step, { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(roles, roles, styles, steps, async (a, b, style, all) => {
+  const property = fc.property(roles, roles, styles, steps, async (a, b, style, all) => {
     const listOf = (key: string, has: boolean[]) =>
       has.map((is, at) => ({ name: key + at, age: at % 2, ...(is && { role: `of ${key}${at}` }) }));
     const stored: Any = { a: listOf("a", a), b: listOf("b", b) };

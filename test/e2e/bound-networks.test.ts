@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { startHolder } from "../support/bound-holder.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
-import { otherNode } from "../support/conda.ts";
 import { HttpProxy } from "../support/http-proxy.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
@@ -24,7 +23,6 @@ afterAll(killAll);
 
 const startHub = async (...flags: string[]) =>
   serve(temporaryFolder("bound"), await freePort(), ...flags);
-const node26 = () => join(otherNode(26)!, "bin/node");
 const literalOf = (file: string) => JSON.stringify(readFileSync(file, "utf8"));
 
 function preloading(code: string): string[] {
@@ -76,9 +74,9 @@ describe.concurrent("X9: the client", () => {
   });
 });
 
-long("X8: a blocked worker keeps its lock with --use-system-ca on Node 26", async () => {
+long("X8: a blocked worker keeps its lock with --use-system-ca", async () => {
   const urls = `wss://localhost:${(await startHub(...tls)).port}`;
-  const how = { env: { SSL_CERT_FILE: ca }, node: [node26(), "--use-system-ca"] };
+  const how = { env: { SSL_CERT_FILE: ca }, node: [process.execPath, "--use-system-ca"] };
   const worker = await startHolder({ urls, sessionTimeoutMs: 6_000 }, how);
   expect(await worker.does("block 7000, write")).toBe("held");
   expect(worker.err).not.toMatch(warning);
@@ -87,7 +85,7 @@ long("X8: a blocked worker keeps its lock with --use-system-ca on Node 26", asyn
 long("X9: the client warns after tls.setDefaultCACertificates", async () => {
   const urls = `wss://localhost:${(await startHub(...tls)).port}`;
   const preload = preloading(`require("tls").setDefaultCACertificates([${literalOf(ca)}])`);
-  await (await startHolder({ urls }, { node: [node26(), ...preload] })).printed(warning);
+  await (await startHolder({ urls }, { node: [process.execPath, ...preload] })).printed(warning);
 });
 
 for (const way of ["only through HTTPS_PROXY", "only beside HTTPS_PROXY"])
@@ -109,7 +107,6 @@ for (const way of ["only through HTTPS_PROXY", "only beside HTTPS_PROXY"])
     const unset = { https_proxy: undefined, NO_PROXY: undefined, no_proxy: undefined };
     const how = {
       env: { ...trust, ...unset, HTTPS_PROXY, NODE_USE_ENV_PROXY: "1" },
-      node: [node26()],
     };
     const blocked = await startHolder({ urls, sessionTimeoutMs: 6_000 }, how);
     expect(await blocked.does("block 7000, write")).toBe("held");

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { copse, killAll } from "../support/processes.ts";
 import { Repository } from "../support/repository.ts";
@@ -128,7 +128,7 @@ it("loses no hotfix, and refuses nothing else but stale commits", {
   timeout: sized(600_000, 2_400_000),
 }, async () => {
   const seen = new Set<string>();
-  const histories = fc.sample(fc.array(step, { minLength: 14, maxLength: 20 }), {
+  const histories = await fc.sample(fc.array(step, { minLength: 14, maxLength: 20 }), {
     seed,
     numRuns: sized(6, 100),
   });

@@ -424,7 +424,7 @@ async function longestAnswerOf(server: (port: number) => readonly string[]): Pro
   const running = begin("admin", "register", "single", address, ...terms, "--", ...server(port));
   await running.printed(/passes/);
   let longestMs = 0;
-  for (const end = performance.now() + 4_500; performance.now() < end; ) {
+  for (const end = performance.now() + 4_500; performance.now() < end;) {
     const begunAt = performance.now();
     await (await fetch(address, { headers: { connection: "close" } })).text();
     longestMs = Math.max(longestMs, performance.now() - begunAt);

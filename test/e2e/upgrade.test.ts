@@ -120,7 +120,7 @@ it("[F1] each member is upgraded after its edge, beside clients and workers of t
   sessions.push(fleet.sessions.at(-1)!);
   hub.command = command;
   // The leader goes first if it is old, so that both builds lead and follow.
-  for (const left = new Set(hub.members); left.size > 0; ) {
+  for (const left = new Set(hub.members); left.size > 0;) {
     const leader = await hub.leader();
     const member = left.has(leader) ? leader : [...left][0]!;
     left.delete(member);

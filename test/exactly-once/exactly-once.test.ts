@@ -3,7 +3,7 @@
  * same replies. [S11] [S2] [M2]
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
@@ -145,7 +145,7 @@ describe("exactly once", () => {
     const runs = sized(8, 60);
     let cuts = 0;
     await fc.assert(
-      fc.asyncProperty(stream, async (writes) => {
+      fc.property(stream, async (writes) => {
         const uncut = await play(writes, null);
         for (let sent = 0; sent <= writes.length; sent++) {
           for (let answered = 0; answered <= sent; answered++) {

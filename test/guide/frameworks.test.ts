@@ -29,7 +29,7 @@ const main = (url: string): string => `
   import { openReader } from "@copse/client/reader";
   import { createElement } from "react";
   import { createRoot } from "react-dom/client";
-  import { render } from "solid-js/web";
+  import { render } from "@solidjs/web";
   import { mount } from "svelte";
   import { createApp } from "vue";
   import { Web, webConfig } from "${snippets}/web-config.ts";
@@ -123,7 +123,7 @@ it("shared state follows a value after its first component is gone", async () =>
   const script = `
     import { openReader } from "@copse/client/reader";
     import { createPinia, defineStore } from "pinia";
-    import { createRoot, from } from "solid-js";
+    import { createMemo, createRoot, from } from "solid-js";
     import { derived } from "svelte/store";
     import { createApp, h } from "vue";
     import { createMemoryHistory, createRouter, RouterView } from "vue-router";
@@ -140,7 +140,7 @@ it("shared state follows a value after its first component is gone", async () =>
     window.router = createRouter({ history: createMemoryHistory(), routes });
     router.beforeEach(() => void (guarded ??= useStore(webConfig(reader))));
     createApp(RouterView).use(createPinia()).use(router).mount("main");
-    const solid = createRoot(() => from(webConfig(reader)));
+    const solid = createRoot(() => createMemo(() => from((next) => webConfig(reader).subscribe(next))));
     const theme = derived(webConfig(reader), (web) => web.theme);
     theme.subscribe(() => {})();
     theme.subscribe((next) => (svelte = next));

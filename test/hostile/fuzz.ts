@@ -120,7 +120,7 @@ class Fuzz {
       );
       let isOver = false;
       const cleared = (async () => {
-        for (let next = clearEvery; !isOver; ) {
+        for (let next = clearEvery; !isOver;) {
           await new Promise((resolve) => setTimeout(resolve, 50));
           await janitor.ask({ op: "ping" });
           janitor.received.length = 0;

@@ -3,7 +3,7 @@
  * a real hub, while another client is served.
  */
 import { ops } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, type ServedHub, serve, until } from "../support/processes.ts";
@@ -134,7 +134,7 @@ const { schema } = fc.letrec<{ schema: unknown; entry: [string, unknown] }>((tie
 it("[M14] generated schemas and values are accepted or refused", async () => {
   const seen = new Set<string>();
   const values = fc.array(fc.oneof(json, fc.dictionary(key, json)), { minLength: 3, maxLength: 6 });
-  const property = fc.asyncProperty(schema, values, async (generated, written) => {
+  const property = fc.property(schema, values, async (generated, written) => {
     const policy = JSON.stringify({ schema: { ".": generated } });
     const ids = admin.sendAll([
       { op: "set", path: "/copse/history/a", data: policy },
@@ -210,7 +210,7 @@ it("[P3] no op of a stranger fails inside, changes a hidden znode, or reveals it
   // The others end the connection, and `stranger.ts` tries them.
   for (const op of Object.keys(ops).filter((name) => !/^(connect|close|auth)$/.test(name))) {
     const parts = fc.array(single(inner), { maxLength: 2 });
-    const property = fc.asyncProperty(single(fc.constant(op)), parts, async (request, more) => {
+    const property = fc.property(single(fc.constant(op)), parts, async (request, more) => {
       // `data` is a switch for these.
       const fields = /^(subscribe|history|restoreWatches)$/.test(op) ? { data: null } : {};
       // Reads do not keep a session, and only a silent client is asked for a ping (SPEC S8, S9).

@@ -102,7 +102,7 @@ export async function bundle(tests, texts) {
     write: false,
     format: "cjs",
     platform: "node",
-    target: "node20",
+    target: "node26",
     external: ["vitest", "fast-check"],
     alias: { "#web-socket": join(root, "packages/client/src/web-socket-node.ts") },
     plugins: [

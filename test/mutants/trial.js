@@ -10,7 +10,7 @@
 import { createRequire } from "node:module";
 import { compileFunction } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newSuite } from "./suite.js";
 
 /** @typedef {import("./suite.js").Test} Test */

@@ -10,7 +10,6 @@ import { temporaryFolder } from "../support/hub.ts";
 import { mayUseAsRoot } from "../support/machine.ts";
 import { documentedLine, useNpm12 } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
-import { hasUws } from "../support/transports.ts";
 import { runIn, userEnv } from "../support/user-project.ts";
 
 const megabytesMax = 250;
@@ -22,9 +21,9 @@ const shell = (line: string, cwd = clone) => runIn(cwd, "sh", "-ec", line);
 const megabytes = async () => Number.parseInt(await shell("du -sm node_modules"), 10);
 
 /** Runs the README's examples against `npm start`, and returns the steps that the start printed. */
-async function start(flags = ""): Promise<string[]> {
+async function start(): Promise<string[]> {
   const address = `127.0.0.1:${await freePort()}`;
-  const line = `${documentedLine("README.md", /^npm start/m)} -- --listen ${address} ${flags}`;
+  const line = `${documentedLine("README.md", /^npm start/m)} -- --listen ${address}`;
   const hub = new Process("sh", ["-c", line], { cwd: clone, env: userEnv, detached: true });
   try {
     await hub.printed(/ws:\/\//, buildMsMax);
@@ -46,14 +45,7 @@ it("npm start installs only what the build needs", async () => {
   expect(await megabytes()).toBeLessThan(megabytesMax);
 });
 
-it.runIf(hasUws("a clone's start with uWebSockets.js"))(
-  "that includes the other transport",
-  async () => {
-    expect(await start("--transport uws")).toEqual([]);
-  },
-);
-
-describe.runIf(npm12 !== null && canUnshare)("with an empty cache and no network", () => {
+describe.runIf(canUnshare)("with an empty cache and no network", () => {
   beforeAll(() => shell(documentedLine("apps/docs/install.md", /^.* release:pack packs/m)));
 
   it.each([

@@ -218,7 +218,7 @@ it("Express serves its hub under a path, where visitors only read", async () => 
 
 it("Node for Windows runs the client, the command and a hub, under Wine", async () => {
   mayUse("Windows", ["wine", "wine"]);
-  const node = condaPrograms("node-windows", "--platform", "win-64", "nodejs=22")!;
+  const node = condaPrograms("node-windows", "--platform", "win-64", "nodejs=26")!;
   await create(null);
   cpSync(join(root, "test/packaging/installed.js"), join(app, "installed.mjs"));
   // Under Wine, Node can't use a Unix pipe as its output.

@@ -11,7 +11,6 @@ import { publint } from "publint";
 import { formatMessage } from "publint/utils";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
-import { otherNode, otherNodes } from "../support/conda.ts";
 import { metric } from "../support/ensemble.ts";
 import { identityFile, pastedFrom } from "../support/guide-code.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
@@ -20,7 +19,6 @@ import { expectNotices } from "../support/notices.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
 import { recipeModules } from "../support/recipe-modules.ts";
-import { isFull } from "../support/sizes.ts";
 import { helpPageIn } from "../support/user-project.ts";
 
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -42,8 +40,6 @@ const names = [
   "hub",
 ];
 const folders = [...names.map((name) => join(root, "packages", name)), join(root, "apps/cli")];
-
-const nodes = isFull ? otherNodes : [];
 
 const folder = temporaryFolder("packaging");
 const packs = join(folder, "packs");
@@ -221,14 +217,12 @@ describe("installed in an empty folder", () => {
     expect(await helpPageIn(installed)).toContain("### NO_NODE");
   });
 
-  it.each(nodes)("the command runs on Node %s, and knows its heap limit", async (version) => {
-    const folder = otherNode(version);
-    if (folder === null) return;
+  it("the command knows its heap limit", async () => {
     const port = await freePort();
     const command = ["node_modules/.bin/copse", "serve", "--listen", `127.0.0.1:${port}`];
     const served = new Process(
-      join(folder, "bin/node"),
-      ["--max-old-space-size=200", ...command, "--data", `data-${version}`],
+      process.execPath,
+      ["--max-old-space-size=200", ...command, "--data", "limited"],
       { cwd: installed },
     );
     await served.printed(/ws:\/\/\S+/);
@@ -237,20 +231,14 @@ describe("installed in an empty folder", () => {
     expect(await served.exited).toBe(0);
   });
 
-  it.each([null, ...nodes])(
-    "client and recipes pass the suite in Node (this one, or %s)",
-    async (version) => {
-      const folder = version === null ? null : otherNode(version);
-      if (version !== null && folder === null) return;
-      const program = folder === null ? process.execPath : join(folder, "bin/node");
-      const run = new Process(program, ["run.js", hub.url], { cwd: installed });
-      expect([await run.exited, run.out.trim(), run.err]).toEqual([
-        0,
-        expect.stringMatching(new RegExp(`^${checksInSuite} v${version ?? process.versions.node}`)),
-        "",
-      ]);
-    },
-  );
+  it("client and recipes pass the suite in Node", async () => {
+    const run = new Process(process.execPath, ["run.js", hub.url], { cwd: installed });
+    expect([await run.exited, run.out.trim(), run.err]).toEqual([
+      0,
+      `${checksInSuite} ${process.version}`,
+      "",
+    ]);
+  });
 
   it("and in a page, unbundled, through an import map", async () => {
     const script =

@@ -40,7 +40,9 @@ async function openPage(terms: Message = {}, url = hub.url, threshold = 0): Prom
   const upgraded = once(socket, "upgrade");
   const client = await RawClient.over(socket);
   const chunks: Buffer[] = [];
-  ((await upgraded)[0].socket as Socket).prependListener("data", (chunk) => chunks.push(chunk));
+  ((await upgraded)[0].socket as Socket).prependListener("data", (chunk: Buffer) =>
+    chunks.push(chunk),
+  );
   await client.ask({ op: "connect", ...terms });
   chunks.length = 0;
   return { client, wire: () => Buffer.concat(chunks.splice(0)) };

@@ -55,7 +55,7 @@ describe.each(transports)("over %s", (transport) => {
     expect((await up(headers, 4, { id: 4, op: "whoami" })).status).toBe(409);
     expect((await up(headers, 3, { id: 3, op: "children", path: "/" })).status).toBe(200);
     const frames: unknown[] = [];
-    for (let after = 0; JSON.stringify(frames).split('"id":3').length < 2; ) {
+    for (let after = 0; JSON.stringify(frames).split('"id":3').length < 2;) {
       const lines = await poll(headers, after);
       expect(lines.map(({ n }) => n)).toEqual(lines.map((_, at) => after + at + 1));
       frames.push(...lines.map(({ frame }) => frame));

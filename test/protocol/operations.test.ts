@@ -252,7 +252,7 @@ describe("reading many", () => {
     const sorted = [...names].sort();
     expect((await ok({ op: "children", path: top }))["children"]).toEqual(sorted);
     const paged: string[] = [];
-    for (let after: string | undefined, more = true; more; ) {
+    for (let after: string | undefined, more = true; more;) {
       const reply: Message = await ok({ op: "children", path: top, limit: 3, after });
       paged.push(...reply["children"]);
       after = paged[paged.length - 1];

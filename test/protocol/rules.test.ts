@@ -206,7 +206,7 @@ test("[P4] hide names in lists, subscriptions, events and counts, but not in num
   const { children, stat } = await ada.ask({ op: "children", path: "/users" });
   expect([children, stat.numChildren]).toEqual([["ada"], 2]);
   const pages: unknown[] = [];
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const page = await bob.ask({
       op: "children",
       path: "/users",

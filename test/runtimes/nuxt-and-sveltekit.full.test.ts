@@ -5,15 +5,13 @@ import { type Copse, connect } from "@copse/client";
 import { subscribers } from "@copse/client/subscribers";
 import { type RolloutOptions, rollout } from "@copse/recipes/rollout";
 import type { Page } from "playwright";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
-import { otherNode } from "../support/conda.ts";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 import { userEnv } from "../support/user-project.ts";
 
-const node = otherNode(24);
 const packs = process.env["COPSE_PACKS"] ?? temporaryFolder("packs");
 const path = "/config/shop";
 let app = "";
@@ -91,7 +89,7 @@ beforeAll(() => {
 });
 afterAll(killAll);
 
-describe.runIf(node !== null).each([
+describe.each([
   ["Nuxt", nuxt],
   ["SvelteKit", svelteKit],
   ["SvelteKit without its error hook", silentSvelteKit],
@@ -103,16 +101,13 @@ describe.runIf(node !== null).each([
     copse = await connect(hub.url);
     await copse.create(path, '{"banner":"first"}', { parents: true });
     app = temporaryFolder(framework.example);
-    const PATH = `${node}/bin:${userEnv.PATH}`;
-    vi.stubEnv("PATH", PATH);
     installPacks(app, packs, framework.packages);
-    vi.unstubAllEnvs();
     cpSync(join(root, "apps/examples", framework.example), app, { recursive: true });
     framework.prepare();
     const address = { HOST: "127.0.0.1", PORT: `${await freePort()}` };
     const own = { COPSE_URL: hub.url, NUXT_TELEMETRY_DISABLED: "1", TEST: undefined };
-    const env = { ...userEnv, ...address, ...own, PATH };
-    const start = (...args: string[]) => new Process(`${node}/bin/node`, args, { cwd: app, env });
+    const env = { ...userEnv, ...address, ...own };
+    const start = (...args: string[]) => new Process(process.execPath, args, { cwd: app, env });
     const built = start(`node_modules/.bin/${framework.build}`, "build");
     expect(await built.exited, built.out + built.err).toBe(0);
     server = start(framework.server);

@@ -82,7 +82,7 @@ async function keepCalling({ world }: TimedHub, copse: Copse): Promise<number[]>
       () => timesMs.push(Number.POSITIVE_INFINITY),
     );
   };
-  for (const end = world.now + runMs; world.now < end; ) {
+  for (const end = world.now + runMs; world.now < end;) {
     const calls = random.chance(0.3)
       ? [copse.get("/", { linearizable: true })]
       : Array.from({ length: random.pick([1, 1, 5]) }, () => copse.set("/", "x"));

@@ -424,7 +424,7 @@ class Run {
       await worker.close();
     }
     await this.#repeat(async () => void (await take(this.#random.pick([5, 20, 3_000]))));
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       hasMore = await take(lastJobsWaitMs).catch((error: unknown) => {
         if (isCopseError(error, "TIMEOUT")) return false;
         if (!isCopseError(error)) throw error;

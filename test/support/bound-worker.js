@@ -107,7 +107,7 @@ const actions = {
   drain: () => process.on("SIGTERM", () => say("draining")),
   die: () => process.kill(process.pid, "SIGKILL"),
   fillHeap: () => {
-    for (const kept = []; ; ) kept.push(new Array(100_000).fill(0));
+    for (const kept = []; ;) kept.push(new Array(100_000).fill(0));
   },
   /** As the guide's worker does after SIGTERM. */
   stopping: () => copse.onState((state) => state === "suspended" && void copse.close()),

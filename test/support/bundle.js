@@ -67,7 +67,7 @@ export async function bundle(entry, mutation = null) {
       outDir: folder,
       emptyOutDir: false,
       minify: false,
-      target: "node20",
+      target: "node26",
       rollupOptions: { output: { entryFileNames: `${name}.mjs` }, external: ["ws", "pino"] },
     },
     ssr: { noExternal: [/@copse/] },

@@ -13,7 +13,7 @@ export function catalog(bytes, seed = 1) {
   };
   const word = () => words[below(words.length)];
   const items = [];
-  for (let length = 1; length < bytes; ) {
+  for (let length = 1; length < bytes;) {
     const item = JSON.stringify({
       id: 1_000 * seed + items.length,
       name: `${word()} ${word()}`,

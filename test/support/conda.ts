@@ -6,9 +6,6 @@ import { join } from "node:path";
 import { missing } from "./missing.ts";
 import { root } from "./processes.ts";
 
-/** Besides the version that runs the tests. */
-export const otherNodes: readonly number[] = [22, 24, 26];
-
 export function otherNode(version: number): string | null {
   return condaPrograms(`node-${version}`, `nodejs=${version}`);
 }

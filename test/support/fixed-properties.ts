@@ -1,5 +1,5 @@
 /** Gives every property test the run's seed. fast-check would take one from the clock. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seed } from "./seed.ts";
 
 fc.configureGlobal({ seed });

@@ -24,7 +24,7 @@ if (!tmpdir().endsWith(name)) {
 }
 const folder = tmpdir();
 mkdirSync(folder, { recursive: true });
-// If its last `stat` was that of a socket, such as a hub's lock, Node 20 does not resolve the links
+// If its last `stat` was that of a socket, such as a hub's lock, Node may not resolve the links
 // of the next import, and loads a package twice.
 statSync(folder);
 // Hubs with credentials keep files in the state folder.

@@ -1,7 +1,7 @@
 /**
  * The one way to skip a test: say what the machine lacks. The summary of a run counts skipped
- * tests, with a line for each reason, and `.ci/run` counts them as failed, except those that
- * need the missing folder `../shared/oracles`.
+ * tests, with a line for each reason, and `.ci/run` counts them as failed, except those of
+ * `scripts/skips.js`.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";

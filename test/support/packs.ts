@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { otherNode } from "./conda.ts";
 import { temporaryFolder } from "./hub.ts";
 import { root } from "./processes.ts";
 
@@ -15,16 +14,11 @@ export function documentedLine(page: string, pattern: RegExp): string {
   return found[0];
 }
 
-/**
- * Returns a shell command that puts Node 26 and npm 12 on the PATH. npm 12 doesn't support Node 20.
- * @returns null without micromamba, which skips like `missing`
- */
-export function useNpm12(): string | null {
-  const node = otherNode(26);
-  if (node === null) return null;
+/** Returns a shell command that puts npm 12 on the PATH. Node comes with npm 11. */
+export function useNpm12(): string {
   const folder = temporaryFolder("npm");
   install(folder, ["--prefix", folder, "npm@12"]);
-  return `export PATH="${folder}/node_modules/.bin:${node}/bin:$PATH"`;
+  return `export PATH="${folder}/node_modules/.bin:$PATH"`;
 }
 
 export function packInto(destination: string, ...names: readonly string[]): void {

@@ -117,7 +117,7 @@ export class RawClient {
   /** Also returns a message that arrived after position `from`. */
   async until(fits: (message: Message) => boolean, from = 0): Promise<Message> {
     const deadline = performance.now() + waitMs;
-    for (let at = from; ; ) {
+    for (let at = from; ;) {
       for (; at < this.received.length; at++)
         if (fits(this.received[at]!)) return this.received[at]!;
       if (this.socket.readyState === WebSocket.CLOSED)

@@ -40,7 +40,7 @@ export function answerTo(port: number, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     let received = "";
     const socket = connect(port, "127.0.0.1", () => socket.write(text));
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       received += String(chunk);
     });
     socket.on("error", reject).on("close", () => resolve(received));
@@ -65,7 +65,7 @@ export async function closeCodeFor(
   let received = Buffer.alloc(0);
   return new Promise((resolve) => {
     socket.on("error", () => {}).on("close", () => resolve(1006));
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       if (received[0] !== 0x88 || received.length < 4) return;
       socket.destroy();

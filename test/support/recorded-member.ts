@@ -97,7 +97,7 @@ export class RecordedMember {
   }
 
   async pass(ms: number): Promise<void> {
-    for (const end = this.#now + ms; this.#now < end; )
+    for (const end = this.#now + ms; this.#now < end;)
       await this.give(this.#now + 250, { kind: "tick" });
   }
 

@@ -1,4 +1,4 @@
-/** uWebSockets.js supports only some versions of Node. */
+/** npm has no uWebSockets.js for our Node, so only a clone with the makers' build tests it. */
 
 import { findUws } from "@copse/server";
 import { missing } from "./missing.ts";
@@ -7,7 +7,7 @@ const found = await findUws();
 
 export function hasUws(what: string): boolean {
   return (
-    typeof found !== "string" || missing(what, "a version of Node that uWebSockets.js supports")
+    typeof found !== "string" || missing(what, "uWebSockets.js from its makers (test/README.md)")
   );
 }
 

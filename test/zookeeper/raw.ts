@@ -70,7 +70,7 @@ export class RawZookeeper {
     const body = new JuteReader(first.subarray(4));
     body.int();
     const answered = { timeoutMs: body.int(), id: body.long(), password: body.buffer()! };
-    this.socket.on("data", (chunk) => this.#received(chunk));
+    this.socket.on("data", (chunk: Buffer) => this.#received(chunk));
     return { ...answered, isReadOnly: body.isAtEnd ? null : body.boolean() };
   }
 
@@ -175,7 +175,7 @@ export function askWord(port: number, word: string): Promise<string> {
   return new Promise((resolve) => {
     let text = "";
     const socket = createConnection(port, "127.0.0.1", () => socket.write(word));
-    socket.on("data", (chunk) => (text += String(chunk))).on("close", () => resolve(text));
+    socket.on("data", (chunk: Buffer) => (text += String(chunk))).on("close", () => resolve(text));
     socket.on("error", () => {});
   });
 }

@@ -40,7 +40,7 @@ async function tryDownload(copse: Copse, file: string): Promise<boolean> {
   let offset = 0;
   try {
     progress("the member is writing a snapshot");
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const { data, more } = await copse.snapshot(offset);
       await out.writeFile(data);
       offset += data.length;

@@ -17,7 +17,7 @@ import { isSea } from "node:sea";
 import type { Writable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import spawnCommand from "cross-spawn";
+import { spawn as spawnCommand } from "cross-spawn";
 import { UsageError } from "./exit-code.ts";
 import { marksVariable, ProcessFamily } from "./process-tree.ts";
 import { exitCodeOf, type SignalWitness, startWitness } from "./signal-witness.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { hasOracle } from "../../../test/support/missing.ts";
 import { sized } from "../../../test/support/sizes.ts";
@@ -168,7 +168,7 @@ it.each([
   expect(exported(value, former)).toBe(wanted);
 });
 
-it("keeps each comment with its item in generated exports", () => {
+it("keeps each comment with its item in generated exports", async () => {
   const step = fc.tuple(fc.constantFrom("change", "remove", "add", "move"), fc.nat(4), fc.nat(4));
   const textOf = (items: { name: string; size: number }[]) =>
     items.reduce(
@@ -190,7 +190,7 @@ it("keeps each comment with its item in generated exports", () => {
     }
     expect(exported({ items }, former)).toBe(textOf(items));
   });
-  fc.assert(property, { numRuns: sized(200, 6_000) });
+  await fc.assert(property, { numRuns: sized(200, 6_000) });
 });
 
 it("leaves no line of a replaced value in a .env file", () => {

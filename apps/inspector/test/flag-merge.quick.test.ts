@@ -2,7 +2,7 @@
 import { isSwitchedOn, switchedOff, switchedOn, unfolded } from "@copse/analysis/flag-switch";
 import { withValue } from "@copse/analysis/json-text";
 import { merge } from "@copse/analysis/merge";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { sized } from "../../../test/support/sizes.ts";
 
@@ -62,23 +62,23 @@ function withChanges(...sources: [string, string, string]): FlagMeaning | null {
   return { ...theirs, ...Object.fromEntries(changed.map((key) => [key, mine[key]!])) };
 }
 
-it("two edits in the form merge into both changes, and conflict only over two shares", () => {
+it("two edits in the form merge into both changes, and conflict only over two shares", async () => {
   const property = fc.property(edits, edits, edits, (before, own, other) => {
     const base = before.reduce(edited, first);
     const sides = [base, own.reduce(edited, base), other.reduce(edited, base)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  fc.assert(property, { numRuns: sized(400, 10_000) });
+  await fc.assert(property, { numRuns: sized(400, 10_000) });
 });
 
-it("an undo reverts exactly its own change", () => {
+it("an undo reverts exactly its own change", async () => {
   const property = fc.property(edits, edit, edits, (before, own, later) => {
     const was = before.reduce(edited, first);
     const is = edited(was, own);
     const sides = [is, was, later.reduce(edited, is)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  fc.assert(property, { numRuns: sized(400, 10_000) });
+  await fc.assert(property, { numRuns: sized(400, 10_000) });
 });
 
 it("keeps the text of a flag whose change is undone already", () => {

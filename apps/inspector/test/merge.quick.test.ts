@@ -1,7 +1,7 @@
 /** A merge of JSON has the changes of both sides, each at its own key or item, or is a conflict. */
 
 import { merge } from "@copse/analysis/merge";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isFull, sized } from "../../../test/support/sizes.ts";
 
@@ -64,9 +64,9 @@ it("gives each generated change to its own part", async ({ annotate }) => {
     fc.constantFrom(...Object.keys(forms)),
     steps,
     steps,
-    (form, ...both) => {
+    (form, first, second) => {
       const base = [..."abcde"].map((name) => item(name));
-      const sides = both.map((all, side) => {
+      const sides = [first, second].map((all, side) => {
         const items = structuredClone(base);
         for (const [nth, [kind, from, to]] of all.entries()) {
           const at = from % items.length;
@@ -98,7 +98,7 @@ it("gives each generated change to its own part", async ({ annotate }) => {
       ]);
     },
   );
-  fc.assert(property, { numRuns: sized(500, 6_000) });
+  await fc.assert(property, { numRuns: sized(500, 6_000) });
   if (isFull) await annotate(`merges: ${JSON.stringify(counts)}`);
   expect(counts.refused).toBeLessThan(counts.right / 3);
 });

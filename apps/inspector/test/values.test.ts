@@ -3,15 +3,15 @@
 import { differencesOf } from "@copse/analysis/differences";
 import { withValue } from "@copse/analysis/json-text";
 import { merge } from "@copse/analysis/merge";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 
 const records = fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 2 }), { maxKeys: 5 });
 const indents = fc.constantFrom(0, 2, "\t");
 
 describe("a change in JSON", () => {
-  it("sets, adds and removes one key, and keeps all others", () => {
-    fc.assert(
+  it("sets, adds and removes one key, and keeps all others", async () => {
+    await fc.assert(
       fc.property(records, indents, fc.nat(6), fc.option(fc.json()), (record, indent, at, json) => {
         const text = JSON.stringify(record, null, indent);
         const key = Object.keys(record)[at] ?? "another key";
@@ -50,10 +50,10 @@ describe("a difference", () => {
     expect(differencesOf(was, is)?.map(Object.values)).toEqual([expected]);
   });
 
-  it("is found exactly if the values differ, and its sides never read the same", () => {
+  it("is found exactly if the values differ, and its sides never read the same", async () => {
     const long = fc.string().map((end) => JSON.stringify("x".repeat(200) + end));
     const texts = fc.oneof(fc.json({ maxDepth: 2 }), long);
-    fc.assert(
+    await fc.assert(
       fc.property(texts, texts, (one, other) => {
         const found = differencesOf(one, other)!;
         if (found.length === 0) expect(JSON.parse(one)).toEqual(JSON.parse(other));
@@ -64,9 +64,9 @@ describe("a difference", () => {
 });
 
 describe("a merge", () => {
-  it("gives the other side if one side has changed nothing, or both the same", () => {
+  it("gives the other side if one side has changed nothing, or both the same", async () => {
     const texts = fc.array(fc.constantFrom("a", "b", "c", "")).map((lines) => lines.join("\n"));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, texts, (base, text) => {
         const merged = [merge(base, text, base), merge(base, base, text), merge(base, text, text)];
         expect(merged).toEqual(Array(3).fill({ text, hasConflict: false }));

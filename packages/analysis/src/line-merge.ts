@@ -12,7 +12,7 @@ export function mergeLines(
     .sort((one, other) => one.from - other.from || one.to - other.to);
   const merged: (readonly string[])[] = [];
   let [done, hasConflict] = [0, false];
-  for (let at = 0; at < hunks.length; ) {
+  for (let at = 0; at < hunks.length;) {
     const first = at;
     let { from, to } = hunks[at++]!;
     // The order of two insertions at one place is unknown, so they also overlap.

@@ -1,5 +1,5 @@
 /** Long objects are compared by their changed fields alone. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { differencesOf } from "../src/differences.ts";
 
@@ -11,8 +11,8 @@ const fields = fc.array(
 const textOf = (pairs: [string, unknown][], ...more: string[]): string =>
   `{ ${[...pairs.map((pair) => pair.map((one) => JSON.stringify(one)).join(": ")), ...more].join(",\n")} }`;
 
-it("a long field that both sides share changes no difference, also with repeated keys", () => {
-  fc.assert(
+it("a long field that both sides share changes no difference, also with repeated keys", async () => {
+  await fc.assert(
     fc.property(fields, fields, fields, (shared, before, after) => {
       const [was, is] = [
         [...before, ...shared],

@@ -1,6 +1,6 @@
 import { BufferText, bufferKeeper } from "@copse/buffers";
 import { valueOfBytes } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 
 it("finds every character below a space, wherever it is", () => {
@@ -24,8 +24,8 @@ const anyText = fc.string({
   size: "max",
 });
 
-it("has the length and the characters of its string", () => {
-  fc.assert(
+it("has the length and the characters of its string", async () => {
+  await fc.assert(
     fc.property(anyText, fc.boolean(), (any, isFiltered) => {
       const text = [...any].filter((one) => !isFiltered || one >= " ").join("");
       const kept = new BufferText(Buffer.from(text));
@@ -40,8 +40,8 @@ it("has the length and the characters of its string", () => {
   );
 });
 
-it("makes the literal of JSON.stringify from long data, unless it needs \\u", () => {
-  fc.assert(
+it("makes the literal of JSON.stringify from long data, unless it needs \\u", async () => {
+  await fc.assert(
     fc.property(anyText, (end) => {
       const text = "text ".repeat(1_000) + end;
       const [json, bytes] = [JSON.stringify(text), Buffer.from(text)];

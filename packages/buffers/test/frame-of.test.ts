@@ -1,6 +1,6 @@
 import { frameOf } from "@copse/buffers";
 import { CutFrame, decodeFrame, decodeWrite, noLimits } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { large, oddFrames, parsed, shown } from "./odd-frames.ts";
 
@@ -66,8 +66,8 @@ describe("a frame from bytes", () => {
     expect([write(4_999), write(5_000)]).toMatchObject([{ code: "TOO_LARGE" }, { op: "set" }]);
   });
 
-  it("means the same as its text", () => {
-    fc.assert(
+  it("means the same as its text", async () => {
+    await fc.assert(
       fc.property(oddFrames, (text) => {
         const frame = frameOf(Buffer.from(text));
         const whole = decodeFrame(text);

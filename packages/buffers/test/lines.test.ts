@@ -1,5 +1,5 @@
 /** A frame with a table of its long values reads like one without. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { BufferText } from "../src/buffer-text.ts";
 import { bytesOfLines, describedLinesOf, linesOf, type PartedLine, tableOf } from "../src/lines.ts";
@@ -24,8 +24,8 @@ const frameOf = (lines: PartedLine[]): Buffer => {
     : Buffer.concat([...tableOf(lines, body), ...body]);
 };
 
-it("has the same lines, lengths and values", () => {
-  fc.assert(
+it("has the same lines, lengths and values", async () => {
+  await fc.assert(
     fc.property(fc.array(line, { minLength: 1, maxLength: 4 }), (texts) => {
       const lines = linesOf(Buffer.from(texts.join("\n")));
       expect(describedLinesOf(frameOf(lines)).map(factsOf)).toEqual(lines.map(factsOf));

@@ -1,7 +1,7 @@
 /** Frames with large values, valid or not. */
 
 import { decodeValue, noLimits } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export const large = "x".repeat(5_000);
 

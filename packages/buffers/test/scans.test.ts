@@ -1,7 +1,7 @@
 /** The scans that work by words agree with `JSON.parse` and `JSON.stringify`, at each alignment. */
 import { bufferKeeper, frameOf } from "@copse/buffers";
 import { CutFrame, decodeFrame } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { large, shown } from "./odd-frames.ts";
 
@@ -19,9 +19,9 @@ function frameAt(offset: number, text: string): string | CutFrame {
   return frameOf(memory.subarray(offset, -5)) as string | CutFrame;
 }
 
-it("keeps each text with short escapes, with its length in bytes and in units", () => {
+it("keeps each text with short escapes, with its length in bytes and in units", async () => {
   const part = fc.oneof(textOf('"', ...plain), textOf('"', '"', "\\", "\n", ...plain));
-  fc.assert(
+  await fc.assert(
     fc.property(part, part, (before, after) => {
       for (const offset of alignments) {
         const data = `${before}${large}${"a".repeat(offset)}${after}`;
@@ -38,12 +38,12 @@ it("keeps each text with short escapes, with its length in bytes and in units", 
   );
 });
 
-it("accepts and refuses the same literals as JSON.parse, also in a frame that is cut short", () => {
+it("accepts and refuses the same literals as JSON.parse, also in a frame that is cut short", async () => {
   const valid = textOf('\\"', '\\"', "\\\\", "\\n", ...plain);
   const odd = fc.constantFrom("", '"', "\\", "\\/", "\\u0041", "\\u12", "\\x", "\n", "\0");
   const ending = fc.constantFrom('"}', '"}', '","a":"\\""}', '"', "", "\\");
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(valid, odd, valid, ending, fc.boolean(), (one, fault, other, end, isFirst) => {
       for (const offset of alignments) {
         const [part, rest] = [`${one}${fault}${other}`, `${large}${"a".repeat(offset)}`];

@@ -2,11 +2,11 @@
 
 import { encodeName } from "@copse/client/path";
 import { pathFault } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 
 describe("names", () => {
-  it("are valid and distinct for any string, and never those of a waiter", () => {
+  it("are valid and distinct for any string, and never those of a waiter", async () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string({ unit: fc.constantFrom(...".%/-5\ud800\udc00", "lock", "read") }),
@@ -17,7 +17,7 @@ describe("names", () => {
         : name.replace(/%u(\w{4})|(?:%[\dA-F]{2})+/g, (all, unit) =>
             unit ? String.fromCharCode(Number.parseInt(unit, 16)) : decodeURIComponent(all),
           );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (given) => {
         const name = encodeName(given);
         expect([pathFault(`/${name}`, 4_096), name.includes("/"), decoded(name)]).toEqual([

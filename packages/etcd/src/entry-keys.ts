@@ -28,7 +28,7 @@ export async function* entryKeys(
   { entries }: Keys,
   revision?: number,
 ): AsyncGenerator<readonly EntryKey[]> {
-  for (let key = entries; ; ) {
+  for (let key = entries; ;) {
     const { kvs, more } = await etcd.range({
       key,
       range_end: endOf(entries),

@@ -20,7 +20,7 @@ export async function* keyValues(access: EtcdAccess, prefix: string): AsyncGener
   const etcd = await Etcd.answering(access, prefix || "\0");
   try {
     let revision: number | undefined;
-    for (let key: string | Buffer = prefix; ; ) {
+    for (let key: string | Buffer = prefix; ;) {
       const page = await etcd.range({
         key: key === "" ? "\0" : key,
         range_end: prefix === "" ? "\0" : endOf(prefix),

@@ -107,10 +107,7 @@ export class Lease {
 
   /** Returns true if the next stream can follow at once, without a report that etcd is down. */
   async #keep(): Promise<boolean> {
-    let resolveEnd = (_isTokenStale: boolean): void => {};
-    const end = new Promise<boolean>((resolve) => {
-      resolveEnd = resolve;
-    });
+    const { promise: end, resolve: resolveEnd } = Promise.withResolvers<boolean>();
     const stream = await this.#etcd.keepAlive(
       this.#id,
       (seconds) => this.#onRenewal(seconds),

@@ -143,7 +143,7 @@ export class LogReader {
     for await (const page of entryKeys(this.#etcd, this.#keys, revision))
       for (const key of page) if (key.revision > this.#place.revision) found.push(key);
     found.sort((a, b) => a.revision - b.revision || (a.name < b.name ? -1 : 1));
-    for (let at = 0; at < found.length && !this.#isOver; ) {
+    for (let at = 0; at < found.length && !this.#isOver;) {
       const page = this.#pageFrom(found, at);
       const values = await this.#valuesOf(page, revision);
       if (values === null) continue;

@@ -20,7 +20,7 @@ export async function putLong(etcd: Etcd, prefix: string, value: Buffer): Promis
 
 export async function getLong(etcd: Etcd, prefix: string): Promise<string | null> {
   const pieces: Buffer[] = [];
-  for (let key = prefix; ; ) {
+  for (let key = prefix; ;) {
     const { kvs, more } = await etcd.range({ key, range_end: endOf(prefix), limit: 4 });
     pieces.push(...kvs.map(({ value }) => value));
     const last = kvs.at(-1);

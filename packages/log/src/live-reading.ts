@@ -72,7 +72,7 @@ export class LiveReading implements SnapshotReading {
 
   #read(length: number): Uint8Array {
     const bytes = new Uint8Array(length);
-    for (let at = 0; at < length; ) {
+    for (let at = 0; at < length;) {
       const first = this.#made.shift()!;
       const part = first.subarray(0, length - at);
       bytes.set(part, at);

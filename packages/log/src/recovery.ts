@@ -195,7 +195,7 @@ class SegmentReading {
     const records: number[] = [];
     const size = this.#disk.size(segment.name);
     let offset = 0;
-    for (let length = windowBytes; ; ) {
+    for (let length = windowBytes; ;) {
       const from = offset;
       const bytes = this.#disk.read(segment.name, from, Math.min(length, size - from));
       for (;;) {

@@ -122,7 +122,7 @@ export function decodeGroup(
   },
   covered = 0,
 ): void {
-  for (let from = 0; from <= payload.length; ) {
+  for (let from = 0; from <= payload.length;) {
     const found = payload.indexOf(lineEnd, from);
     const end = found < 0 ? payload.length : found;
     const letter = payload[from + 1] === space ? String.fromCharCode(payload[from]!) : "";

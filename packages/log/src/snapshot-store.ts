@@ -304,7 +304,7 @@ export function loadSnapshot(
   let head: SnapshotRecord | null = null;
   let pieces = 0;
   let isComplete = false;
-  for (let offset = 0; offset < size; ) {
+  for (let offset = 0; offset < size;) {
     const length = new DataView(copy(disk.read(name, offset, headBytes)).buffer);
     if (length.byteLength < headBytes) break;
     const record = disk.read(name, offset, headBytes + length.getUint32(4));

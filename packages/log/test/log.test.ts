@@ -12,7 +12,7 @@ import {
   Wal,
 } from "@copse/log";
 import { type Entry, emptyConfiguration } from "@copse/raft";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { memoryDisk } from "../../../test/support/memory-disk.ts";
 import { noHardState } from "../src/recovery.ts";
@@ -193,7 +193,7 @@ describe("the write-ahead log", () => {
     const lastRecord = written(await filled(5), name);
     const room = written(original, name);
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 0, max: size - 1 }),
         fc.integer({ min: 0, max: 7 }),
         async (at, bit) => {

@@ -48,7 +48,7 @@ function nextOf(reading: SnapshotReading): Promise<string | null> {
 
 async function allBytesOf(reading: SnapshotReading, length: number): Promise<Uint8Array> {
   const all: number[] = [];
-  for (let count = length; count === length; ) {
+  for (let count = length; count === length;) {
     const base64 = await new Promise<string>((resolve, reject) =>
       reading.bytes(all.length, length, (error, base64, bytes) => {
         count = bytes;

@@ -5,22 +5,11 @@
 
 /** A value that JSON can hold. */
 export type JsonValue =
-  | null
-  | boolean
-  | string
-  | number
-  | JsonValue[]
-  | { [key: string]: JsonValue };
+  null | boolean | string | number | JsonValue[] | { [key: string]: JsonValue };
 
 /** One attribute of a context. */
 type Attribute =
-  | null
-  | boolean
-  | string
-  | number
-  | Date
-  | Attribute[]
-  | { [key: string]: Attribute };
+  null | boolean | string | number | Date | Attribute[] | { [key: string]: Attribute };
 
 /** The attributes of the user for whom a flag is evaluated. */
 export type EvaluationContext = {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { jsonReplies, LongText, type Text } from "../src/index.ts";
 import { ItemList } from "../src/text/long-text.ts";
@@ -8,9 +8,9 @@ const bytesOf = (text: Text): number =>
   typeof text === "string" ? Buffer.byteLength(text) : text.bytes;
 
 describe("a list of items", () => {
-  it("equals one join of its items, however long they are, and counts its bytes", () => {
+  it("equals one join of its items, however long they are, and counts its bytes", async () => {
     const item = fc.tuple(fc.string({ unit: "binary", maxLength: 4 }), fc.constantFrom(1, 3e4));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(item, { maxLength: 30 }), (given) => {
         const items = given.map(([text, times]) => text.repeat(times));
         const list = new ItemList();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   comparePaths,
@@ -85,7 +85,7 @@ describe("paths", () => {
     ]).toEqual([true, false, true, true]);
   });
 
-  it("sorts paths like a walk of the tree: by segment, in UTF-16 units", () => {
+  it("sorts paths like a walk of the tree: by segment, in UTF-16 units", async () => {
     const path = fc.array(
       fc.string({ unit: fc.constantFrom("a", "b", "-", "!", "é"), minLength: 1, maxLength: 3 }),
       {
@@ -98,7 +98,7 @@ describe("paths", () => {
         if (a[at] !== b[at]) return a[at]! < b[at]! ? -1 : 1;
       return Math.sign(a.length - b.length);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         path,
         path,

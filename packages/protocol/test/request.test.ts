@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { chunk, decodeFrame, encodeFrames } from "../src/frame.ts";
 import { defaultLimits, noLimits } from "../src/limits.ts";
@@ -199,7 +199,9 @@ describe("requests", () => {
     expect(request.kind === "refused" && request.refusal.index).toBe(1);
   });
 
-  it("random input never throws, and never yields an invalid number", { tags: "slow" }, () => {
+  it("random input never throws, and never yields an invalid number", {
+    tags: "slow",
+  }, async () => {
     const ops = [
       "get",
       "set",
@@ -237,7 +239,7 @@ describe("requests", () => {
       "ack",
       "atLeast",
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...ops),
         fc.dictionary(fc.constantFrom(...names), member),
@@ -251,7 +253,7 @@ describe("requests", () => {
 });
 
 describe("writes", () => {
-  it("are the same after encoding for the log", () => {
+  it("are the same after encoding for the log", async () => {
     const path = fc.constantFrom("/a", "/a/b", '/q"uote', "/é");
     const value = fc.oneof(
       fc.constant({}),
@@ -280,7 +282,7 @@ describe("writes", () => {
       })),
     );
     const multi = fc.array(single, { maxLength: 4 }).map((ops) => ({ op: "multi", ops }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(single, multi), (message) => {
         const write = decodeWrite(message, defaultLimits) as Write;
         expect(decodeWrite(JSON.parse(encodeWrite(write)), noLimits)).toEqual(write);

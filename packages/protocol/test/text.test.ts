@@ -1,6 +1,6 @@
 /** UTF-8, base64 and JSON nesting give the same results as the host's implementations. */
 import { Buffer } from "node:buffer";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { base64Decode, base64Encode, bytesIn, isBase64 } from "../src/text/base64.ts";
 import { fingerprint, fingerprintOfUtf8 } from "../src/text/fingerprint.ts";
@@ -13,8 +13,8 @@ const units = fc
 const bytes = fc.uint8Array({ maxLength: 60 });
 
 describe("text", () => {
-  it("counts UTF-8 as the host does, lone surrogates included", () => {
-    fc.assert(
+  it("counts UTF-8 as the host does, lone surrogates included", async () => {
+    await fc.assert(
       fc.property(
         units,
         (text) => void expect(utf8Length(text)).toBe(Buffer.byteLength(text, "utf8")),
@@ -22,7 +22,7 @@ describe("text", () => {
     );
   });
 
-  it("decodes UTF-8 strictly", { tags: "slow" }, () => {
+  it("decodes UTF-8 strictly", { tags: "slow" }, async () => {
     const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
     const host = (input: Uint8Array): string | null => {
       try {
@@ -31,11 +31,11 @@ describe("text", () => {
         return null;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (input) => void expect(utf8Decode(input)).toBe(host(input))),
       { numRuns: 2_000 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.string({ unit: "binary" }),
         (text) => void expect(utf8Decode(Buffer.from(text))).toBe(Buffer.from(text).toString()),
@@ -57,7 +57,7 @@ describe("text", () => {
     }
   });
 
-  it("reads and writes base64 as the host does, and accepts only canonical base64", () => {
+  it("reads and writes base64 as the host does, and accepts only canonical base64", async () => {
     const check = (input: Uint8Array): void => {
       const text = Buffer.from(input).toString("base64");
       expect(isBase64(text)).toBe(true);
@@ -65,7 +65,7 @@ describe("text", () => {
       expect(Buffer.from(base64Decode(text)).equals(input)).toBe(true);
       expect(base64Encode(input)).toBe(text);
     };
-    fc.assert(fc.property(bytes, check));
+    await fc.assert(fc.property(bytes, check));
     for (const digit of "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
       for (const text of [`Y${digit}==`, `YW${digit}=`])
         expect(isBase64(text)).toBe(Buffer.from(text, "base64").toString("base64") === text);
@@ -87,7 +87,7 @@ describe("text", () => {
       expect(isBase64(bad)).toBe(false);
   });
 
-  it("limits nesting, whatever strings contain", () => {
+  it("limits nesting, whatever strings contain", async () => {
     const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
     expect(nestsWithin(nested(64), 64)).toBe(true);
     expect(nestsWithin(nested(65), 64)).toBe(false);
@@ -105,7 +105,7 @@ describe("text", () => {
       typeof given !== "object" || given === null
         ? 0
         : 1 + Math.max(0, ...Object.values(given).map(depthOf));
-    fc.assert(
+    await fc.assert(
       fc.property(value, fc.integer({ min: 1, max: 5 }), (given, max) => {
         const text = JSON.stringify(given);
         // Short text is not checked, because its depth is at most half its length.
@@ -122,8 +122,8 @@ describe("text", () => {
     expect([...seen].every(Number.isSafeInteger)).toBe(true);
   });
 
-  it("gives a text and its UTF-8 the same fingerprint", () => {
-    fc.assert(
+  it("gives a text and its UTF-8 the same fingerprint", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         const bytes = Buffer.from(`${text}and more`);
         expect(fingerprintOfUtf8(bytes, Buffer.byteLength(text))).toBe(fingerprint(text));

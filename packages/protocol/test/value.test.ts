@@ -1,6 +1,6 @@
 /** Values have the same JSON and size as the host gives them. */
 import { Buffer } from "node:buffer";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { noLimits } from "../src/limits.ts";
 import { isRefusal } from "../src/replies/error-code.ts";
@@ -41,7 +41,7 @@ const joined = (value: Value): string => {
 const fieldsOf = ({ json, isBase64, bytes }: Value): unknown => ({ json, isBase64, bytes });
 
 describe("a value", () => {
-  it("knows its size, and is refused over the limit or with a lone surrogate", () => {
+  it("knows its size, and is refused over the limit or with a lone surrogate", async () => {
     const bytesMax = 64;
     const check = (text: string): void => {
       const bytes = Buffer.byteLength(text, "utf8");
@@ -50,7 +50,7 @@ describe("a value", () => {
       else if (!text.isWellFormed()) expect(value).toMatchObject({ code: "BAD_ARGUMENTS" });
       else expect(value).toMatchObject({ bytes });
     };
-    fc.assert(fc.property(texts, check), { numRuns: 5_000 });
+    await fc.assert(fc.property(texts, check), { numRuns: 5_000 });
     for (let unit = 0; unit < 0x300; unit++) check(String.fromCharCode(unit));
     for (const text of [
       "x".repeat(bytesMax),
@@ -62,7 +62,9 @@ describe("a value", () => {
       check(text);
   });
 
-  it("is the same from every source, and after the log or a snapshot", { tags: "slow" }, () => {
+  it("is the same from every source, and after the log or a snapshot", {
+    tags: "slow",
+  }, async () => {
     const check = (text: string): void => {
       const value = valueIn({ data: text });
       expect(joined(value)).toBe(`,"data":${JSON.stringify(text)}`);
@@ -73,7 +75,7 @@ describe("a value", () => {
       for (const same of [valueIn({ data64 }), valueIn(kept), stored])
         expect(fieldsOf(same)).toEqual(fieldsOf(value));
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         texts.filter((text) => text.isWellFormed()),
         check,

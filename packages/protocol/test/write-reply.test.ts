@@ -1,5 +1,5 @@
 /** The size of a reply to a write is known before it is written. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   jsonReplies,
@@ -38,14 +38,14 @@ const stats = fc.record({
   ephemeralOwner: fc.option(text),
 });
 
-it("a reply to one op counts its size correctly", () => {
+it("a reply to one op counts its size correctly", async () => {
   const kinds = fc.constantFrom<Pick<Stat, "ttl" | "container">>(
     {},
     { ttl: 1 },
     { ttl: 60_000 },
     { container: true },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(integer, fc.option(text), stats, kinds, (zxid, path, stat, kind) => {
       const reply = new StatReply(zxid, path, { ...stat, ...kind });
       expect(reply.units).toBe(reply.text.length);
@@ -61,14 +61,14 @@ it("a reply to one op counts its size correctly", () => {
   );
 });
 
-it("a reply to a batch counts its size correctly, and is the same if written in slices", () => {
+it("a reply to a batch counts its size correctly, and is the same if written in slices", async () => {
   const result = fc.oneof(
     fc
       .tuple(fc.option(text), stats)
       .map(([path, stat]) => new StatReply(7, path, stat) as WriteResult),
     fc.constantFrom<WriteResult>({}, { deleted: 12 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(integer, fc.array(result, { maxLength: 300 }), (zxid, results) => {
       const reply = new MultiReply(zxid, results);
       expect(writeDone(zxid, { results })).toMatchObject({ text: reply.text, units: reply.units });

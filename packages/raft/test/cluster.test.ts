@@ -3,7 +3,7 @@
  * makes progress. The checks of each step use `assert`, because `expect` is slow.
  */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { MembershipError } from "../src/electorate.ts";
 import {
@@ -297,7 +297,7 @@ class Cluster {
 describe("a cluster of bare cores", () => {
   it("[R1] [R2] [R3] [R4] [R5] [R9] is safe under every fault, and continues when the network is healed", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 1, max: 2 ** 31 - 1 }),
         fc.constantFrom(1, 3, 5),
         async (seed, voters) => {
@@ -313,7 +313,7 @@ describe("a cluster of bare cores", () => {
 
   it("[R7] [R8] is safe while members join, leave and change roles, also with snapshots", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 2 ** 31 - 1 }), async (seed) => {
+      fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), async (seed) => {
         const cluster = new Cluster(seed, 3, 6);
         for (let phase = 0; phase < 8; phase++) await cluster.run(300);
         cluster.checkLogs();

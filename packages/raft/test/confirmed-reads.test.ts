@@ -1,5 +1,5 @@
 /** Which acknowledgements confirm a read, and how it travels between follower and leader. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { waitingReadsMax } from "../src/leading/read-rounds.ts";
 import { message } from "../src/message.ts";
@@ -10,7 +10,7 @@ const contextsOf = ({ reads }: Hosted): string[] => reads.map(({ context }) => c
 describe("[R9] a read", () => {
   it.each([1, 3, 5])(
     "is answered once a majority of %i voters has confirmed it, not before",
-    (count) => {
+    async (count) => {
       const learner = count + 1;
       const reply = fc.record({ from: fc.integer({ min: 2, max: learner }), to: fc.nat() });
       const steps = fc.array(fc.option(reply, { freq: 4 }), { maxLength: 30, size: "max" });
@@ -33,7 +33,7 @@ describe("[R9] a read", () => {
           expect(contextsOf(leader).join()).toBe(upTo(confirmed).join());
         }
       });
-      fc.assert(property, { numRuns: 40 });
+      await fc.assert(property, { numRuns: 40 });
     },
   );
 

@@ -1,5 +1,5 @@
 /** Quorums and configurations behave like a simple model. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MemberChange } from "../src/entry.ts";
 import { jointCommitted, MembershipError } from "../src/index.ts";
@@ -17,12 +17,12 @@ import {
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 });
 
 describe("quorums", () => {
-  it("[R3] commit what a majority has, and no more", () => {
-    fc.assert(
+  it("[R3] commit what a majority has, and no more", async () => {
+    await fc.assert(
       fc.property(
         ids,
         fc.dictionary(
-          fc.constantFrom("1", "2", "3", "4", "5", "6", "7"),
+          fc.constantFrom<string>("1", "2", "3", "4", "5", "6", "7"),
           fc.integer({ min: 0, max: 9 }),
         ),
         (members, given) => {
@@ -39,8 +39,8 @@ describe("quorums", () => {
     );
   });
 
-  it("[R1] never let two candidates win, whatever votes are missing", () => {
-    fc.assert(
+  it("[R1] never let two candidates win, whatever votes are missing", async () => {
+    await fc.assert(
       fc.property(
         ids,
         ids,
@@ -96,8 +96,8 @@ describe("configurations", () => {
       expect([members.learnersNext.size, members.autoLeave]).toEqual([0, false]);
   }
 
-  it("[R7] keep their invariants: a simple change moves one voter at most, a refusal changes nothing, snapshots restore them", () => {
-    fc.assert(
+  it("[R7] keep their invariants: a simple change moves one voter at most, a refusal changes nothing, snapshots restore them", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 30 }), (steps) => {
         let members: Members = new Changer(noMembers, 1).simple([{ kind: "add-voter", member: 1 }]);
         for (const { way, changes, autoLeave } of steps) {

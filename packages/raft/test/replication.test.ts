@@ -1,5 +1,5 @@
 /** What a leader sends to a follower that is behind, and what the follower does with it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SnapshotHead } from "../src/entry.ts";
 import { emptyConfiguration, type Message, message } from "../src/index.ts";
@@ -19,7 +19,7 @@ const to3 = (messages: readonly Message[]): string[] =>
   brief(messages.filter(({ to }) => to === 3));
 
 describe("[R2] a follower", () => {
-  it("gets the leader's log, with at most one rejection for each term that differs", () => {
+  it("gets the leader's log, with at most one rejection for each term that differs", async () => {
     const rising = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 10 });
     const property = fc.property(fc.nat(3), rising, rising, (shared, one, other) => {
       // One leader makes all entries of a term, so the two ends have no term in common.
@@ -43,7 +43,7 @@ describe("[R2] a follower", () => {
       expect(member.raft.log.committed).toBe(log.lastIndex);
       expect(rejections).toBeLessThanOrEqual(Math.min(new Set(one).size, new Set(other).size + 1));
     });
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 
   it("rejects an append with the newest entry at which the logs may agree", () => {

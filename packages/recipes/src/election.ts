@@ -164,7 +164,7 @@ async function* leaders(
 ): AsyncGenerator<Leader | null, void> {
   checkCall("observeLeader", copse, path);
   try {
-    for (let last: Leader | null | undefined; ; ) {
+    for (let last: Leader | null | undefined; ;) {
       const leader = await leaderAt(copse, path, signal);
       if (last === undefined || leader?.token !== last?.token) yield leader;
       last = leader;

@@ -59,7 +59,7 @@ export class Agenda {
   }
 
   #run(bits: number): void {
-    for (let ahead = bits; (this.#listed & ahead) !== 0; ) {
+    for (let ahead = bits; (this.#listed & ahead) !== 0;) {
       const at = lowestBit(this.#listed & ahead);
       this.#listed &= ~(1 << at);
       // Keeps the bits above `at`: -2 has all bits but the lowest.

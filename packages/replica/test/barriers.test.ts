@@ -73,7 +73,7 @@ class Asking {
   /** Returns the times at which it asks. */
   pass(ms: number): number[] {
     const times: number[] = [];
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       this.now += 50;
       this.barriers.tick();
       if (askedBy(this.barriers).length > 0) times.push(this.now);

@@ -1,6 +1,6 @@
 /** Messages to clients leave in slices, so that large ones don't delay short ones. */
 import { type Chunk, chunk, chunksOf, closeCode, LongText } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Agenda } from "../src/agenda.ts";
 import { Deliveries, SendQueue } from "../src/connections/deliveries.ts";
@@ -104,9 +104,9 @@ describe("the deliveries", () => {
     expect(agenda.needsTurn).toBe(false);
   });
 
-  it("close after earlier messages, and keep the order of each connection", () => {
+  it("close after earlier messages, and keep the order of each connection", async () => {
     const effect = fc.record({ connection: fc.integer({ min: 1, max: 4 }), isClose: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.array(effect, { maxLength: 6 }), { maxLength: 8 }),
         fc.integer({ min: 1, max: 3 }),

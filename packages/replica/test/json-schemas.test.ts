@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonSchemas } from "@copse/replica/json-schemas";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hasOracle } from "../../../test/support/missing.ts";
 
@@ -167,8 +167,8 @@ describe("a pattern", () => {
     maxLength: 6,
   });
 
-  it("[V22] matches what the host's own expressions match", { tags: "slow" }, () => {
-    fc.assert(
+  it("[V22] matches what the host's own expressions match", { tags: "slow" }, async () => {
+    await fc.assert(
       fc.property(start, sequence, fc.array(text, { minLength: 10 }), (first, rest, texts) => {
         const pattern = first + rest;
         const check = checkOf({ pattern });

@@ -1,5 +1,5 @@
 /** The linked list behaves like a Set. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Link, LinkedList } from "../src/linked-list.ts";
 
@@ -11,9 +11,9 @@ function itemsOf(list: LinkedList<Item>): Item[] {
   return items;
 }
 
-it("keeps the order of additions, with each item in one list at most", () => {
+it("keeps the order of additions, with each item in one list at most", async () => {
   const step = fc.tuple(fc.boolean(), fc.nat(1), fc.nat(4));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 30 }), (steps) => {
       const items = Array.from({ length: 5 }, () => new Item());
       const lists = [new LinkedList<Item>(), new LinkedList<Item>()];

@@ -57,7 +57,7 @@ class Proposing {
   }
 
   pass(ms: number): void {
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       this.now += 50;
       this.proposals.tick();
       this.agenda.finish();
@@ -185,7 +185,7 @@ function sessionsIn({ sent }: Proposing): string[] {
 
 function timesOfRepeats(member: Proposing, ms: number): number[] {
   const times: number[] = [];
-  for (const end = member.now + ms; member.now < end; ) {
+  for (const end = member.now + ms; member.now < end;) {
     const { length } = member.sent;
     member.now += 950;
     member.pass(50);

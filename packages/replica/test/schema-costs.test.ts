@@ -3,7 +3,7 @@
  */
 import { jsonSchemas } from "@copse/replica/json-schemas";
 import { finished, ignoredConstraintsIn, withoutAnnotations } from "@copse/schemas";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 
 function judged(schema: object, value: unknown): { fault: string | null; steps: number } {
@@ -51,7 +51,7 @@ it("[V24] 20 000 rows pass under a oneOf of 250 constants", () => {
   expect(judged(schema, [{ country: "c250" }]).fault).toMatch(/^\/0\/country must match exactly/);
 });
 
-it("[V22] a pattern may have counts above 1 000, also as a product", { tags: "slow" }, () => {
+it("[V22] a pattern may have counts above 1 000, also as a product", { tags: "slow" }, async () => {
   const forms = [
     ["^.{1,2048}$", "é", [0, 1, 999, 1_000, 1_001, 2_001, 2_002, 2_048, 2_049]],
     ["^[a-z\\]]{2500}$", "]", [2_499, 2_500, 2_501]],
@@ -69,7 +69,7 @@ it("[V22] a pattern may have counts above 1 000, also as a product", { tags: "sl
     ]);
   }
   const bound = fc.nat(2_600);
-  fc.assert(
+  await fc.assert(
     fc.property(bound, bound, fc.integer({ min: -1, max: 1 }), (min, more, beyond) => {
       const check = jsonSchemas.compile({ pattern: `^a{${min},${min + more}}$` }) as typeof String;
       for (const length of [min + beyond, min + more + beyond].filter((one) => one >= 0))

@@ -1,14 +1,14 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SessionExpiry } from "../src/sessions/session-expiry.ts";
 
 describe("session expiry", () => {
-  it("ends each session once, never before its full timeout, at most one bucket late", () => {
+  it("ends each session once, never before its full timeout, at most one bucket late", async () => {
     const step = fc.record({
       ms: fc.integer({ min: 1, max: 700 }),
       touched: fc.array(fc.integer({ min: 0, max: 4 }), { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 20, maxLength: 200 }), (steps) => {
         let now = 10_000;
         const expiry = new SessionExpiry(now);

@@ -1,7 +1,7 @@
 /** The cached stat of a znode is always current. */
 import { madeValue } from "@copse/protocol";
 import { aclOf, apply, open, statOf, Tree, type WriteTxn } from "@copse/tree";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { StatTexts, statTextsMax } from "../src/reads/stat-texts.ts";
 
@@ -37,8 +37,8 @@ const writes = fc.array(
   { maxLength: 40 },
 );
 
-it("returns the current stat after every txn", () => {
-  fc.assert(
+it("returns the current stat after every txn", async () => {
+  await fc.assert(
     fc.property(writes, (given) => {
       const tree = new Tree();
       const texts = new StatTexts();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { StateTime } from "../src/order/state-time.ts";
 
@@ -26,12 +26,12 @@ class Host {
 }
 
 describe("the state's time", () => {
-  it("[T1] runs at 0.9 to 1.1 times the monotonic clock until it equals the wall clock", () => {
+  it("[T1] runs at 0.9 to 1.1 times the monotonic clock until it equals the wall clock", async () => {
     const step = fc.record({
       ms: fc.integer({ min: 0, max: 5_000 }),
       jumpMs: fc.constantFrom(0, 0, 0, hourMs, -hourMs, 700, -700),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 60 }), (steps) => {
         const host = new Host();
         let before = host.stamp();

@@ -7,8 +7,7 @@ import { Upkeep, type UpkeepState } from "../src/ensemble/upkeep.ts";
 import { nothingRelayed } from "../src/peers/edge-message.ts";
 
 type Said =
-  | readonly ["change", readonly MemberChange[]]
-  | readonly ["hand over", readonly number[]];
+  readonly ["change", readonly MemberChange[]] | readonly ["hand over", readonly number[]];
 
 /**
  * The actions of leader 1 with these voters in the consensus, these roles in the member table, and

@@ -116,7 +116,7 @@ function* matches(
   let following: number[] = [];
   let before = first === 0 ? outside : text.charCodeAt(first - 1);
   let visited = 0;
-  for (let position = first; ; ) {
+  for (let position = first; ;) {
     const next = text.codePointAt(position) ?? outside;
     if (position === first || !isAnchored) states.push(start);
     for (let state = states.pop(); state !== undefined; state = states.pop()) {

@@ -15,7 +15,7 @@ import {
   type Write,
   writeOperation,
 } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sendable } from "../src/clients/sendable.ts";
 
@@ -51,8 +51,8 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
     expect(edges.map((edge) => writer.integer(edge).end())).toEqual(edges.map(String));
   });
 
-  it("writes texts and replies, and keeps earlier results unchanged", () => {
-    fc.assert(
+  it("writes texts and replies, and keeps earlier results unchanged", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(text, reply)), (pieces) => {
         for (const piece of pieces) writer.piece(piece);
         const written = writer.end();
@@ -63,9 +63,9 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
     );
   });
 
-  it("moves the content of another writer", () => {
+  it("moves the content of another writer", async () => {
     const [from, to] = [new Writer(), new Writer()];
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (first, second) => {
         expect(String(to.text(first).move(from.text(second)).text("!").end())).toBe(
           `${first}${second}!`,
@@ -75,14 +75,14 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
     );
   });
 
-  it("writes an operation with the fingerprint of its text", () => {
+  it("writes an operation with the fingerprint of its text", async () => {
     const set = fc.record({
       op: fc.constant("set"),
       path: fc.constantFrom("/a", "/é😀"),
       data: text,
     });
     const multi = fc.array(set, { maxLength: 3 }).map((ops) => ({ op: "multi", ops }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(set, multi), (message) => {
         const write = decodeWrite(message, noLimits) as Write;
         writeOperation(write, writer);
@@ -99,9 +99,9 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
   });
 });
 
-it("frames with replies and other messages have all of them, in order", () => {
+it("frames with replies and other messages have all of them, in order", async () => {
   const other = text.map((data) => JSON.stringify({ data }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(other, reply)), (messages) => {
       const frames = framesOf(messages.map(chunk), 2_000).map((one) => String(sendable(one)));
       const parse = (one: unknown) => JSON.parse(String(one));

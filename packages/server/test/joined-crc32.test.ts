@@ -1,11 +1,11 @@
 import { crc32 } from "node:zlib";
 import { BufferText } from "@copse/buffers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { crc32Of, joinedCrc32 } from "../src/disk/joined-crc32.ts";
 
-it("joins the checksums of two parts to that of the whole", () => {
-  fc.assert(
+it("joins the checksums of two parts to that of the whole", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.uint8Array({ maxLength: 2_000 }), (one, other) => {
       const whole = crc32(Buffer.concat([one, other]));
       expect(joinedCrc32(crc32(one), crc32(other), other.length)).toBe(whole);

@@ -177,7 +177,7 @@ export class Tree {
   find(path: string): Znode | undefined {
     let znode: Znode | undefined = this.root;
     if (path.length === 1) return znode;
-    for (let from = 1; znode !== undefined; ) {
+    for (let from = 1; znode !== undefined;) {
       const slash = path.indexOf("/", from);
       if (slash < 0) return znode.child(path.slice(from));
       znode = znode.child(path.slice(from, slash));

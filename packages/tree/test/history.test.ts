@@ -3,7 +3,7 @@
  * that does not.
  */
 import { decodeWrite, isRefusal, noLimits, type Write } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { digestOf } from "../src/digest.ts";
@@ -121,7 +121,7 @@ class Model {
 }
 
 describe("the history of znodes", () => {
-  it("keeps the same versions as a simple model, also over snapshots, and undo restores the old state", () => {
+  it("keeps the same versions as a simple model, also over snapshots, and undo restores the old state", async () => {
     const run = (steps: readonly (readonly [string, string, number])[]): void => {
       const client = new Client();
       const model = new Model();
@@ -188,7 +188,7 @@ describe("the history of znodes", () => {
       client.compare();
       client.restart();
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 5, maxLength: 60 }), (steps) =>
         run(steps as [string, string, number][]),
       ),

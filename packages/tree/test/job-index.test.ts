@@ -1,6 +1,6 @@
 /** The index of jobs agrees with the znodes after any changes, also those that are taken back. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
 import { amendNote } from "../src/operations/job-notes.ts";
@@ -16,8 +16,8 @@ const step = fc.record({
 });
 const txns = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { minLength: 30 });
 
-it("lists each job under the state that its znodes give it", { tags: "slow" }, () => {
-  fc.assert(
+it("lists each job under the state that its znodes give it", { tags: "slow" }, async () => {
+  await fc.assert(
     fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();
       const born = { value: null, acl: open, kind: persistent };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PathTrie } from "../src/collections/path-trie.ts";
 
@@ -11,8 +11,8 @@ function isOnWay(above: string, to: string): boolean {
 }
 
 describe("a path trie", () => {
-  it("finds the same values as a map of paths, and those of all ancestors", () => {
-    fc.assert(
+  it("finds the same values as a map of paths, and those of all ancestors", async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 60 }),
         fc.array(path, { minLength: 10, maxLength: 10 }),

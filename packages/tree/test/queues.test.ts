@@ -1,6 +1,6 @@
 /** The index of queues agrees with a plain list of places. */
 import { valueIn } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { QueuedZnode } from "../src/queues.ts";
 import { Applying } from "./applying.ts";
@@ -33,7 +33,7 @@ class Queueing extends Applying {
 const pathsOf = (places: Iterable<QueuedZnode>): string =>
   [...places].map(({ path }) => String(path)).join();
 
-it("a place is granted exactly when no conflicting place is ahead of it", () => {
+it("a place is granted exactly when no conflicting place is ahead of it", async () => {
   const step = fc.oneof(
     fc.constantFrom<Lane>(...lanes, "read", "write"),
     fc.constantFrom<Lane>("read", "write"),
@@ -74,7 +74,7 @@ it("a place is granted exactly when no conflicting place is ahead of it", () => 
       });
     }
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 it.each([

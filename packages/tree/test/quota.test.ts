@@ -1,6 +1,6 @@
 /** Used quotas are always exact, and a hard limit is never exceeded. */
 import { type Multi, madeValue, type SingleWrite, type Value } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { QuotaTable } from "../src/operations/quota.ts";
@@ -94,8 +94,8 @@ function counted(tree: Tree, at: string): { count: number; bytes: number } {
 }
 
 describe("quotas", () => {
-  it("are counted exactly, and no change exceeds a hard limit", () => {
-    fc.assert(
+  it("are counted exactly, and no change exceeds a hard limit", async () => {
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 60 }), (writes) => {
         const tree = freshTree();
         for (const one of writes) {

@@ -1,14 +1,14 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sortedStrings } from "../src/collections/sorted-list.ts";
 
 describe("a sorted list", () => {
-  it("behaves like a sorted array", () => {
+  it("behaves like a sorted array", async () => {
     const step = fc.tuple(
       fc.constantFrom("insert", "delete"),
       fc.integer({ min: 0, max: 3_000 }).map((n) => String(n).padStart(4, "0")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 500, maxLength: 3_000, size: "max" }), (steps) => {
         const list = sortedStrings();
         const model = new Set<string>();

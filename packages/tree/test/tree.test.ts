@@ -3,7 +3,7 @@
  * Histories are random; fast-check prints the seed of a failure.
  */
 import { decodeWrite, madeValue, noLimits, type Value } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { apply, type TxnResult } from "../src/apply.ts";
 import { digestOf } from "../src/digest.ts";
@@ -194,8 +194,8 @@ function checkCounts(tree: Tree): void {
 const steps = fc.array(step, { minLength: 1, maxLength: 120, size: "max" });
 
 describe("apply", () => {
-  it("is deterministic: the same log gives the same state and replies", () => {
-    fc.assert(
+  it("is deterministic: the same log gives the same state and replies", async () => {
+    await fc.assert(
       fc.property(steps, (given) => {
         const tree = freshTree();
         const bodies: string[] = [];
@@ -212,8 +212,8 @@ describe("apply", () => {
     );
   });
 
-  it("numbers txns without gaps, and a failed txn changes nothing but the stored replies", () => {
-    fc.assert(
+  it("numbers txns without gaps, and a failed txn changes nothing but the stored replies", async () => {
+    await fc.assert(
       fc.property(steps, (given) => {
         const tree = freshTree();
         let zxid = tree.zxid;
@@ -233,8 +233,8 @@ describe("apply", () => {
     );
   });
 
-  it("reports every change: a copy that applies the changes has the same state", () => {
-    fc.assert(
+  it("reports every change: a copy that applies the changes has the same state", async () => {
+    await fc.assert(
       fc.property(steps, (given) => {
         const tree = freshTree();
         const copy = new Map(
@@ -347,8 +347,8 @@ describe("apply", () => {
 describe("snapshots", () => {
   it("contain the state of the moment when they were opened, whatever is written meanwhile", {
     tags: "slow",
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(steps, steps, fc.integer({ min: 1, max: 400 }), (before, during, units) => {
         const tree = freshTree();
         run(tree, before);
@@ -385,8 +385,8 @@ describe("snapshots", () => {
     expect(writer.piece(1_000_000)).toBe(whole);
   });
 
-  it("lead to the same state as the original after further txns", () => {
-    fc.assert(
+  it("lead to the same state as the original after further txns", async () => {
+    await fc.assert(
       fc.property(steps, steps, (before, after) => {
         const tree = freshTree();
         run(tree, before);
@@ -410,8 +410,8 @@ describe("snapshots", () => {
 describe("a point-in-time reader", () => {
   it.each([0, 1, Number.POSITIVE_INFINITY])(
     "of %d levels sees one moment, in path order",
-    (levels) => {
-      fc.assert(
+    async (levels) => {
+      await fc.assert(
         fc.property(
           steps,
           steps,

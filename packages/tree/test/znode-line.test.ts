@@ -1,5 +1,5 @@
 import { ByteWriter, madeValue } from "@copse/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
 import { kindOf, Znode } from "../src/znode.ts";
@@ -20,8 +20,8 @@ const fields = fc.record({
   creator: fc.constantFrom(0, 3),
 });
 
-it("the text of a znode is the JSON of its fields, in this order", () => {
-  fc.assert(
+it("the text of a znode is the JSON of its fields, in this order", async () => {
+  await fc.assert(
     fc.property(fc.array(fields, { minLength: 1, maxLength: 8 }), (all) => {
       const writer = new ByteWriter();
       const lines = new ZnodeLines(writer);

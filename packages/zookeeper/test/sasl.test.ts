@@ -1,5 +1,5 @@
 /** Both parsers of SASL, with generated input. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { DigestChallenge } from "../src/sasl/digest-md5.ts";
 import { directivesOf, responseBytesMax } from "../src/sasl/directives.ts";
@@ -24,11 +24,12 @@ const soup = (...pieces: string[]): fc.Arbitrary<string> =>
     )
     .map((parts) => parts.join(""));
 
-it("reads the users of a JAAS file in any layout", () => {
-  const gaps = fc.infiniteStream(
+it("reads the users of a JAAS file in any layout", async () => {
+  const gaps = fc.iterator(
     fc.constantFrom(" ", "\t", "\r\n", '/* user_X="}; */', ' // "\n', "\n# {\n"),
+    { minLength: Number.POSITIVE_INFINITY },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, gaps, (users, gap) => {
       const options = users.flatMap(([name, password]) => [`user_${name}`, "=", quote(password)]);
       const tokens = [
@@ -42,7 +43,7 @@ it("reads the users of a JAAS file in any layout", () => {
         "}",
         ";",
       ];
-      expect([...jaasUsers(tokens.map((token) => token + gap.next().value).join(""))]).toEqual(
+      expect([...jaasUsers(tokens.map((token) => token + gap.next().value!).join(""))]).toEqual(
         users,
       );
     }),
@@ -65,8 +66,8 @@ it.each([
   expect(() => jaasUsers(file)).toThrow(new RegExp(`^(?!.*secret).*${words}`));
 });
 
-it("has users or a clear error for any JAAS file", () => {
-  fc.assert(
+it("has users or a clear error for any JAAS file", async () => {
+  await fc.assert(
     fc.property(soup("user_a", "{", "};", "/*", "*/", "//", "'", "\n"), (text) => {
       try {
         expect(jaasUsers(`Server { M required ${text} };`).size).toBeGreaterThan(0);
@@ -78,8 +79,8 @@ it("has users or a clear error for any JAAS file", () => {
   );
 });
 
-it("reads the directives of a response, each once and within the limit", () => {
-  fc.assert(
+it("reads the directives of a response, each once and within the limit", async () => {
+  await fc.assert(
     fc.property(pairs, fc.constantFrom(",", " ,\r\n ", ",,"), (given, comma) => {
       const text = given
         .map(([name, value]) => `${name.toUpperCase()}=${quote(value)}`)
@@ -92,10 +93,10 @@ it("reads the directives of a response, each once and within the limit", () => {
   expect(directivesOf(Buffer.alloc(responseBytesMax + 1, ","))).toMatch(/4095 bytes/);
 });
 
-it("refuses any generated response", () => {
+it("refuses any generated response", async () => {
   const challenge = new DigestChallenge();
   const start = `${challenge.token},nc=00000001,cnonce=c,digest-uri="zookeeper/zk-sasl-md5",username=a,`;
-  fc.assert(
+  await fc.assert(
     fc.property(
       soup(",", "response=", `response=${"0".repeat(32)},`, "authzid=", "qop="),
       (text) => {

@@ -1,5 +1,5 @@
 /** Checks generated programs in batches. Each kind has its own test file, and so its own core. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { hasCommit } from "../../support/missing.ts";
 import { previousCommit } from "../../support/older-build.ts";
@@ -21,14 +21,15 @@ export const batches = Array.from({ length: sized(2, 34) }, (_, batch) => seed +
 export async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
   if (!hasCommit("waiters of the previous release", previousCommit())) return;
   const released = await previousClient();
-  const property = fc.asyncProperty(programs(hasFailures), async (program) => {
+  const property = fc.property(programs(hasFailures), async (program) => {
     expect((await run(program, build, { released })).violations).toEqual({});
   });
   await fc.assert(property, {
     seed,
     numRuns: batchSize,
-    unbiased: true,
-    interruptAfterTimeLimit: shrinkingEndsMs,
-    markInterruptAsFailure: true,
+    plugins: [
+      fc.unbiased(),
+      fc.interruptAfterTimeLimit(shrinkingEndsMs, { failOnInterrupt: true }),
+    ],
   });
 }

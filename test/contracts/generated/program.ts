@@ -1,5 +1,5 @@
 /** A program that uses recipes, and what happens to it, as data that fast-check can shrink. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const oneOf = fc.constantFrom;
 const orNone = <T>(some: fc.Arbitrary<T>) => fc.oneof(fc.constant(null), some);

@@ -102,7 +102,7 @@ class Fleet {
 
   async pass(ms: number): Promise<void> {
     const stage = this.#stage;
-    for (const end = stage.now + ms; stage.now < end; ) {
+    for (const end = stage.now + ms; stage.now < end;) {
       await stage.rig.hub.advance(tickMs);
       for (const model of this.#models) model.check();
       for (const worker of stage.serving)

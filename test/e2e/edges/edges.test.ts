@@ -147,7 +147,7 @@ describe("an edge", () => {
     const write = async (count: number): Promise<void> => {
       const end = written + count;
       // A write during the death of a member may fail, and the last one must not.
-      for (let isSet = false; written < end || !isSet; )
+      for (let isSet = false; written < end || !isSet;)
         isSet = await writer!.set("/n", String(++written)).then(
           () => true,
           () => false,

@@ -1,6 +1,6 @@
 /** Newer releases of etcd let only root compact. A proxy stands in for them. */
 import { once } from "node:events";
-import { connect as connectHttp2, createServer } from "node:http2";
+import { connect as connectHttp2, createServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { connect } from "@copse/client";
 import { afterEach, expect, it, onTestFinished } from "vitest";
@@ -28,7 +28,7 @@ const denied = {
 /** Passes gRPC on, except for Compact while `isDenied` says so. Returns its address. */
 async function proxyTo(endpoint: string, isDenied: () => boolean): Promise<string> {
   const etcd = connectHttp2(`http://${endpoint}`).on("error", () => {});
-  const proxy = createServer().on("stream", (near, headers) => {
+  const proxy = createServer().on("stream", (near: ServerHttp2Stream, headers) => {
     near.on("error", () => {});
     if (headers[":path"]!.endsWith("/Compact") && isDenied())
       return near.respond(denied, { endStream: true });

@@ -92,7 +92,7 @@ describe("a reply", () => {
       code: "TOO_LARGE",
     });
     let count = 0;
-    for (let after: string | undefined; ; ) {
+    for (let after: string | undefined; ;) {
       const { paths, more } = await world.witness.ask({ op: "ephemerals", limit: 1_000, after });
       count += (paths as string[]).length;
       after = (paths as string[]).at(-1);

@@ -62,7 +62,7 @@ function withParents(
   const all = new Map(found);
   for (const [path, { isEphemeral }] of found) {
     if (isEphemeral === true) continue;
-    for (let at = path; at !== top && at !== "/"; ) {
+    for (let at = path; at !== top && at !== "/";) {
       at = parentOf(at);
       const known = all.get(at);
       if (known !== undefined && known.isEphemeral !== true) break;

@@ -100,7 +100,7 @@ export class AffectedView extends PageElement {
       const { children } = await copse.children(path, { limit: askedMax });
       paths.push(...children.map((name) => joinPath(path, name)));
     };
-    for (let listed = 0; listed < paths.length && paths.length <= askedMax; ) {
+    for (let listed = 0; listed < paths.length && paths.length <= askedMax;) {
       const level = paths.slice(listed);
       listed = paths.length;
       await Promise.all(level.map((path) => list(path).catch(failed)));

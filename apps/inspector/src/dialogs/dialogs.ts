@@ -11,14 +11,7 @@ import { ModalDialog } from "./modal.ts";
 /** `create` makes a child, `value` asks for a whole path, and `first` also suggests a flag. */
 type ZnodeAction = "create" | "value" | "first";
 export type DialogKind =
-  | ZnodeAction
-  | "delete"
-  | "export"
-  | "import"
-  | "copy"
-  | "move"
-  | "keys"
-  | "invite";
+  ZnodeAction | "delete" | "export" | "import" | "copy" | "move" | "keys" | "invite";
 
 const suggested = { path: "/config/flags", data: JSON.stringify({ "new-checkout": false }) };
 

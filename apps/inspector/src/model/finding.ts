@@ -30,7 +30,7 @@ export async function childPage(
   limit: number,
 ): Promise<ChildPage> {
   const children: ChildPage["children"][number][] = [];
-  for (let next = after; ; ) {
+  for (let next = after; ;) {
     const filter = contains === "" ? {} : { contains };
     const request = {
       op: "children",
@@ -70,7 +70,7 @@ async function* findNames(model: Model, text: string): FoundPages {
     yield { paths: tops.filter((path) => includesText(path.slice(1), text)), looked: tops.length };
     return yield* walk(copse, tops, text);
   }
-  for (let after: string | null | undefined; after !== null; ) {
+  for (let after: string | null | undefined; after !== null;) {
     const page = await copse.search("/", text, after === undefined ? {} : { after });
     after = page.after;
     yield page;

@@ -41,7 +41,7 @@ export async function findLandmarks(
     /^\/(config|flags|cron)(\/|$)/.test(path) ? 0 : 1;
   const found: NearZnode[] = [];
   let level: typeof found = model.childrenOf("/").slice(0, readMax).filter(isOwn);
-  for (let left = foldersMax; level.length > 0; ) {
+  for (let left = foldersMax; level.length > 0;) {
     level.sort((one, other) => rankOf(one) - rankOf(other));
     found.push(...level.filter(({ stat }) => stat.dataLength > 0));
     const folders = level

@@ -268,7 +268,7 @@ export class Model {
         },
       );
     }
-    for (let above = path; above !== "/"; ) {
+    for (let above = path; above !== "/";) {
       above = parentOf(above);
       this.expand(above);
     }

@@ -65,7 +65,7 @@ export class JobsView extends PageElement {
   async #list(contains: string, offset: number, most: number): Promise<JobPage> {
     const { path, state } = this;
     const jobs: JobRow[] = [];
-    for (let next: number | undefined = offset; ; ) {
+    for (let next: number | undefined = offset; ;) {
       const from: number = next;
       const request = {
         op: "jobs",

@@ -77,7 +77,7 @@ async function findSilent(copse: Copse): Promise<SilentSessions> {
     if (after === undefined) break;
   }
   const queues: ShownQueue[] = [];
-  for (let more = sessions.some(({ ephemerals }) => ephemerals > 0); more; ) {
+  for (let more = sessions.some(({ ephemerals }) => ephemerals > 0); more;) {
     const page = await copse.queues(queues.length === 0 ? {} : { after: queues.at(-1)!.path });
     queues.push(...page.queues);
     more = page.more && page.queues.length > 0 && queues.length < silentQueuesMax;

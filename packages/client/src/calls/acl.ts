@@ -8,16 +8,7 @@ export type Permission = "read" | "write" | "create" | "delete" | "admin";
 
 /** A kind of identity. In an ACL, `auth` means each identity of the session that writes it. */
 export type Scheme =
-  | "world"
-  | "auth"
-  | "digest"
-  | "scrypt"
-  | "ip"
-  | "super"
-  | "token"
-  | "issuer"
-  | "claim"
-  | "x509";
+  "world" | "auth" | "digest" | "scrypt" | "ip" | "super" | "token" | "issuer" | "claim" | "x509";
 
 type OrText<T> = T | (string & {});
 

@@ -4,15 +4,7 @@ import type { Op } from "../replies/result.ts";
 import { type WriteResults, writeCodecs } from "./write.ts";
 
 export type OpKind =
-  | "connect"
-  | "write"
-  | "auth"
-  | "read"
-  | "follow"
-  | "ping"
-  | "recall"
-  | "close"
-  | "part";
+  "connect" | "write" | "auth" | "read" | "follow" | "ping" | "recall" | "close" | "part";
 
 interface OpFacts {
   readonly kind: OpKind;

@@ -32,7 +32,7 @@ export function fingerprint(joined: string): number {
 export function fingerprintOfUtf8(bytes: Uint8Array, end: number): number {
   let low = lowSeed;
   let high = highSeed;
-  for (let at = 0; at < end; ) {
+  for (let at = 0; at < end;) {
     let unit = bytes[at++]!;
     if (unit >= 0x80) {
       const more = unit < 0xe0 ? 1 : unit < 0xf0 ? 2 : 3;

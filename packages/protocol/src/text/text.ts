@@ -44,7 +44,7 @@ export function namesWithin(text: string, countMax: number): boolean {
   if (text.length < fewNamesUnits) return true;
   const names = new Set<string>();
   let numbers = 0;
-  for (let start = text.indexOf('"'); start >= 0; ) {
+  for (let start = text.indexOf('"'); start >= 0;) {
     const end = endOfString(text, start);
     if (end < 0) return true;
     let after = end + 1;

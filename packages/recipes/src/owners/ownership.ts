@@ -95,7 +95,7 @@ export class Ownership {
     });
     owns(key, !owned.isOver);
     const backoff = new Backoff(copse, restartMs, restartMsMax);
-    for (let lastedMs = 0; !owned.isOver; ) {
+    for (let lastedMs = 0; !owned.isOver;) {
       const startedAt = copse.clock.now();
       const cancel = copse.clock.after(recoveredMs + 2 * lastedMs, () => fails(key, null));
       const failure = await runLasting(

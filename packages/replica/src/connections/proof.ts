@@ -10,10 +10,7 @@ import { adminIdentity, type Identities, noIdentities, type Proof } from "@copse
  * `throttled`: too many wrong ones from this address. `why` is only for operators.
  */
 export type AuthOutcome =
-  | { readonly proofs: readonly Proof[] }
-  | WrongCredential
-  | "busy"
-  | "throttled";
+  { readonly proofs: readonly Proof[] } | WrongCredential | "busy" | "throttled";
 
 export interface WrongCredential {
   readonly wrong: "expired" | "refused";

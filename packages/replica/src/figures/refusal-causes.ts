@@ -7,14 +7,7 @@ import type { ErrorCode, Refusal } from "@copse/protocol";
 import { refusalDetails } from "@copse/protocol/layouts";
 
 export type RefusalCause =
-  | "rate"
-  | "limit"
-  | "quota"
-  | "rights"
-  | "login"
-  | "origin"
-  | "schema"
-  | "request";
+  "rate" | "limit" | "quota" | "rights" | "login" | "origin" | "schema" | "request";
 
 /** The answers that a correct program gets from a healthy hub. */
 export const expectedCodes: ReadonlySet<ErrorCode> = new Set<ErrorCode>([

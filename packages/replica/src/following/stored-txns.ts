@@ -129,7 +129,7 @@ export class StoredTxns {
       else high = middle;
     }
     const found: TxnChanges[] = [];
-    for (let index = low; index < this.#length; ) {
+    for (let index = low; index < this.#length;) {
       const at = this.#place(index);
       const txn = this.#txnAt(at);
       this.#whole[at] = txn;

@@ -143,7 +143,7 @@ export function decodePeerMessages(text: string): PeerMessage[] {
 
 export function decodePeerLines(lines: readonly Payload[]): PeerMessage[] {
   const messages: PeerMessage[] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const head = JSON.parse(payloadText(lines[at++]!)) as MessageHead;
     const nextLines: NextLines = (count) => {
       if (!isCount(count) || at + count > lines.length)

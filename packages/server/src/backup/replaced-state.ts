@@ -70,10 +70,7 @@ async function copyState(
   pieces: AsyncIterable<string>,
 ): Promise<void> {
   const disk = new FileDisk(folder);
-  let fail: (error: Error) => void = () => {};
-  const failed = new Promise<never>((_, reject) => {
-    fail = reject;
-  });
+  const { promise: failed, reject: fail } = Promise.withResolvers<never>();
   const copy = async (): Promise<void> => {
     const file = new SnapshotStore(disk, [], null, token, fail).create(place);
     for await (const piece of pieces)

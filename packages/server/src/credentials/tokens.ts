@@ -3,7 +3,7 @@
  * Only operators learn the reason of a refusal.
  */
 
-import { createHash, createPublicKey, type JsonWebKey, KeyObject } from "node:crypto";
+import { createHash, createPublicKey, KeyObject, type webcrypto } from "node:crypto";
 import { nestingMax, nestsWithin, tokenBytesMax } from "@copse/protocol";
 import { ownIssuer } from "@copse/protocol/layouts";
 import type { Proof, SignedToken } from "@copse/replica";
@@ -304,7 +304,7 @@ export function fingerprintOf(issuer: string, key: Uint8Array | KeyObject | stri
 }
 
 function publicKeysIn(keySet: string): KeyObject[] {
-  return (JSON.parse(keySet) as { keys: JsonWebKey[] }).keys.flatMap((key) => {
+  return (JSON.parse(keySet) as { keys: webcrypto.JsonWebKey[] }).keys.flatMap((key) => {
     try {
       return [createPublicKey({ key, format: "jwk" })];
     } catch {

@@ -39,7 +39,7 @@ function writeFrom(path: string, offset: number, bytes: Uint8Array): void {
   const fd = fs.openSync(path, fs.constants.O_RDWR | fs.constants.O_CREAT, 0o600);
   try {
     fs.ftruncateSync(fd, offset);
-    for (let at = 0; at < bytes.length; )
+    for (let at = 0; at < bytes.length;)
       at += fs.writeSync(fd, bytes, at, bytes.length - at, offset + at);
     fs.fsyncSync(fd);
   } finally {

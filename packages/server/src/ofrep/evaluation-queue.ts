@@ -52,7 +52,7 @@ export class EvaluationQueue {
         if (this.#waiting > 0) this.#work();
       });
     const began = this.#clock.now() - (this.#spentMs ?? 0);
-    for (this.#spentMs ??= 0; this.#waiting > 0 && this.#spentMs < sliceMsMax; ) {
+    for (this.#spentMs ??= 0; this.#waiting > 0 && this.#spentMs < sliceMsMax;) {
       this.#step();
       this.#spentMs = this.#clock.now() - began;
     }

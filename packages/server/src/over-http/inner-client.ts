@@ -24,8 +24,7 @@ import {
 export type InnerEvent = WatchEvent | SubscriptionChange | SubscriptionPiece;
 
 export type InnerReply<O extends Op> =
-  | ReplyOf<O>
-  | { readonly zxid: number; readonly error: Refusal };
+  ReplyOf<O> | { readonly zxid: number; readonly error: Refusal };
 
 type InnerOrigin = Pick<HttpExchange, "address" | "unsentBytes"> &
   Partial<Pick<HttpExchange, "header">>;

@@ -185,7 +185,7 @@ async function stateAfter(
     const synced = await client.ask("sync", {});
     if (synced.error !== undefined) return synced;
   }
-  for (let watch = after.waitMs > 0; after.text !== ""; ) {
+  for (let watch = after.waitMs > 0; after.text !== "";) {
     const seen = await client.ask("exists", { path, watch });
     if (seen.error !== undefined) return seen;
     if (!after.names(seen.stat)) break;

@@ -69,7 +69,7 @@ function oidText(bytes: Buffer): string {
 
 function valuesIn(bytes: Buffer): readonly DerValue[] {
   const values: DerValue[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = bytes.readUInt8(at + 1);
     const start = at + 2 + (size < 0x80 ? 0 : size - 0x80);
     const end = start + (size < 0x80 ? size : bytes.readUIntBE(at + 2, size - 0x80));

@@ -84,7 +84,7 @@ export class ZookeeperSocket {
       () => this.#conversation.isStranger && socket.destroy(),
       strangerMsMax,
     );
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       this.#packets.add(chunk);
       this.#receive();
     });

@@ -46,7 +46,7 @@ export class SortedList<T, Key = string> {
     const where = this.#chunkFor(key);
     const chunk = this.#chunks[where];
     if (chunk === undefined) return false;
-    for (let low = 0, high = chunk.length; low < high; ) {
+    for (let low = 0, high = chunk.length; low < high;) {
       const middle = (low + high) >> 1;
       const order = this.#compare(key, chunk[middle]!);
       if (order === 0) {

@@ -58,7 +58,7 @@ export class TxnList {
   /** Newest first, until `look` returns false. */
   visit(zxid: number, look: (txn: HistoryTxn) => boolean): void {
     const [last, end] = this.#placeOf(zxid + 1);
-    for (let chunk = last, at = end - 1; chunk >= 0; ) {
+    for (let chunk = last, at = end - 1; chunk >= 0;) {
       for (const txns = this.#chunks[chunk]; at >= 0; at--) if (!look(txns![at]!)) return;
       chunk--;
       at = (this.#chunks[chunk]?.length ?? 0) - 1;

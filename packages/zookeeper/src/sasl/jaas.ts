@@ -84,7 +84,7 @@ const word = /[\w.$*@\u00a1-\u2017\u2020-\ufefe-]+/.source;
 
 function* tokensOf(file: string): Generator<JaasToken> {
   const pattern = new RegExp(`${ignored}|([{}=;])|(${quoted})|(${word})`, "y");
-  for (let line = 1; pattern.lastIndex < file.length; ) {
+  for (let line = 1; pattern.lastIndex < file.length;) {
     const [all, mark, string, bare] = pattern.exec(file) ?? [];
     if (all === undefined)
       throw faultAt(

@@ -38,7 +38,7 @@ export class ZookeeperSource {
     this.#silence = setTimeout(() => {
       if (this.#waiting.length > 0) this.#fail(new Error("ZooKeeper does not answer"));
     }, timeoutMs);
-    socket.on("data", (chunk) => this.#onData(chunk));
+    socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("error", (error) => this.#fail(error));
     socket.on("close", () => {
       // A web server waits for the rest of a request, and may give up before this client does.
