@@ -18,17 +18,25 @@ function runAxe(page: Page, options: object): Promise<string[]> {
   return page.evaluate(async (given) => {
     const { violations } = await (
       window as unknown as { axe: { run(given: object): Promise<{ violations: Violation[] }> } }
-    ).axe.run(given);
-    return violations.map(
-      ({ id, nodes }) =>
-        `${id}: ${nodes.map(({ target, failureSummary }) => `${target.join(" ")} ${failureSummary}`).join("; ")}`,
-    );
+    ).axe.run({ ...given, elementRef: true });
+    return violations.flatMap(({ id, nodes }) => {
+      // axe takes the halves of a cut name for two words. A label that equals the text is right.
+      const faulty = nodes.filter(
+        ({ element }) =>
+          id !== "label-content-name-mismatch" || element.ariaLabel !== element.textContent,
+      );
+      const places = faulty.map(
+        ({ target, failureSummary }) => `${target.join(" ")} ${failureSummary}`,
+      );
+      return places.length === 0 ? [] : `${id}: ${places.join("; ")}`;
+    });
   }, options);
 }
 
 interface Violation {
   readonly id: string;
   readonly nodes: readonly {
+    readonly element: Element;
     readonly target: readonly string[];
     readonly failureSummary: string;
   }[];
