@@ -45,11 +45,9 @@ jobs:
           node-version: 26
       - run: npx --yes pnpm@12 install --frozen-lockfile
       - name: Open the release's pull request
-        uses: changesets/action@v1
+        uses: changesets/action@v2
         with:
-          version: npx --yes pnpm@12 version-packages
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          version-script: npx --yes pnpm@12 version-packages
 
   build:
     needs: tests
