@@ -43,6 +43,7 @@ export function localCache(
   const prefixes = prefixesOf(user);
   const withStorage = <T>(use: (kept: ValueStorage) => T, otherwise: T): T => {
     try {
+      if (storage === undefined && lacksStorageFile()) return otherwise;
       return use(storage ?? globalThis.localStorage);
     } catch {
       return otherwise;
@@ -77,6 +78,12 @@ export function localCache(
         for (const key of keys) if (hasPrefix(key, prefixes)) kept.removeItem(key);
       }, undefined),
   };
+}
+
+/** Without `--localstorage-file`, Node hides its `localStorage`, and warns if it is read. */
+function lacksStorageFile(): boolean {
+  const isListed = Object.getOwnPropertyDescriptor(globalThis, "localStorage")?.enumerable;
+  return !isListed && /^Node\.js/.test(globalThis.navigator?.userAgent);
 }
 
 /** The functions of the package idb-keyval that `idbCache` needs. */

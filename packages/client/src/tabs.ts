@@ -41,6 +41,8 @@ export async function connectShared(
 
 /** Browsers throw without https, and if the user blocks cookies. */
 async function mayShare(): Promise<boolean> {
+  // Node has locks and channels too, but no tabs, and serving would keep its process alive.
+  if (!("isSecureContext" in globalThis)) return false;
   try {
     new BroadcastChannel("copse").close();
     return await navigator.locks.request("copse", { mode: "shared" }, () => true);
