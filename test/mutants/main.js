@@ -116,7 +116,9 @@ for (const target of targets) {
     .flatMap((path) => filesAt(path, ".test.ts"))
     .filter((file) => !ignoredTests.includes(file));
   const { mutants, texts } = await mutate(files);
-  const order = { code: await bundle(tests, texts), count: mutants.length, coverage: null };
+  // The ids have gaps.
+  const count = mutants.reduce((most, { id }) => Math.max(most, id + 1), 0);
+  const order = { code: await bundle(tests, texts), count, coverage: null };
   const waiting = mutants.filter((mutant) => {
     const killer = killers[keyOf(mutant)];
     if (!values.survivors || killer === undefined) return true;
