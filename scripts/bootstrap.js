@@ -105,13 +105,22 @@ export function install(needed = "all") {
   const versions = fingerprint([join(root, "pnpm-lock.yaml"), join(root, "package.json")]);
   done("installed", [versions, ...filters].join(" "), "node_modules", () => {
     showProgress(isAll ? "installing dependencies and tools" : "installing dependencies");
-    // Tools are development dependencies; and the root's own `prepare` calls this file.
+    removeOutdatedModules();
+    // The root's own `prepare` calls this file.
     const flags = ["--frozen-lockfile", "--ignore-scripts"];
     pnpm(["install", ...flags, ...filters], { quiet: true });
     linkCommand();
     linkPackages();
   });
   writeShortNames(join(root, "dist"));
+}
+
+/** With a filter, pnpm refuses a folder that another major version has filled. */
+function removeOutdatedModules() {
+  const record = join(root, "node_modules/.modules.yaml");
+  const major = manifest.packageManager.split(".")[0];
+  if (existsSync(record) && !readFileSync(record, "utf8").includes(`${major}.`))
+    rmSync(dirname(record), { recursive: true });
 }
 
 function linkCommand() {

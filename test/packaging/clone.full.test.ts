@@ -45,6 +45,12 @@ it("npm start installs only what the build needs", async () => {
   expect(await megabytes()).toBeLessThan(megabytesMax);
 });
 
+it("npm start replaces the modules of another major version of pnpm", async () => {
+  await shell(`sed -i -e 's/pnpm@[0-9]*/pnpm@10/' -e 's|store/v[0-9]*|store/v10|' node_modules/.modules.yaml
+    touch pnpm-lock.yaml`);
+  expect(await start()).toContain("copse: installing dependencies …");
+});
+
 describe.runIf(canUnshare)("with an empty cache and no network", () => {
   beforeAll(() => shell(documentedLine("apps/docs/install.md", /^.* release:pack packs/m)));
 

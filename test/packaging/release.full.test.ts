@@ -32,7 +32,7 @@ async function run(cwd: string, env: NodeJS.ProcessEnv, line: string): Promise<s
 }
 
 beforeAll(async () => {
-  await run(top, user, "npm install --prefix . --no-audit --ignore-scripts verdaccio@6.1 pnpm@12");
+  await run(top, user, "npm install --prefix . --no-audit --ignore-scripts verdaccio@6 pnpm@12");
   const address = `127.0.0.1:${await freePort()}`;
   const open = { access: "$all", publish: "$all" };
   const settings = {
