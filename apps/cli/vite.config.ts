@@ -1,35 +1,15 @@
 /**
  * The command as one bundle: a hub starts in less than half the time that 430 modules take to load.
  */
-import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 
-const optional = ["uWebSockets.js", "utf-8-validate"];
+const optional = ["uWebSockets.js", "bufferutil", "utf-8-validate"];
 
 /** The bundler declares classes with `var`, so V8 would load and check them at each use. */
 export const constantClasses: Plugin = {
   name: "constant classes",
   renderChunk: (code) => code.replace(/^var ([\w$]+ = class\b)/gm, "let $1"),
-};
-
-/**
- * `ws` unmasks frames with `bufferutil`, or byte by byte where that addon doesn't load. Its
- * binaries are copied, because as a dependency it would run an install script on users' machines.
- */
-const bufferutil = join(import.meta.dirname, "node_modules/bufferutil");
-const prebuilds: Plugin = {
-  name: "prebuilds of bufferutil",
-  transform: (code, id) =>
-    /[\\/]bufferutil[\\/]index\.js$/.test(id)
-      ? code.replace("__dirname", "import.meta.dirname")
-      : null,
-  generateBundle() {
-    for (const platform of readdirSync(join(bufferutil, "prebuilds"))) {
-      const fileName = `prebuilds/${platform}/bufferutil.node`;
-      this.emitFile({ type: "asset", fileName, source: readFileSync(join(bufferutil, fileName)) });
-    }
-  },
 };
 
 /** Calls within one chunk are quicker. The validator of schemas imports other chunks. */
@@ -44,13 +24,8 @@ const yaml = join(import.meta.dirname, "node_modules/yaml/browser/index.js");
 
 export default defineConfig({
   root: import.meta.dirname,
-  plugins: [constantClasses, prebuilds],
-  resolve: {
-    alias: [
-      { find: /^yaml$/, replacement: yaml },
-      { find: /^bufferutil$/, replacement: bufferutil },
-    ],
-  },
+  plugins: [constantClasses],
+  resolve: { alias: [{ find: /^yaml$/, replacement: yaml }] },
   ssr: { noExternal: true, external: optional },
   build: {
     ssr: true,

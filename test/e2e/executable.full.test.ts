@@ -47,8 +47,7 @@ it("prints its version", async () => {
 
 it("has our licence and all notices, inside it and beside it", () => {
   const text = readFileSync(`${program}-licenses.md`, "utf8");
-  // A single file can't load an addon.
-  expectNotices(() => text, "dist", ["bufferutil", "node-gyp-build"]);
+  expectNotices(() => text, "dist");
   expect(text).toMatch(/^# Node\.js\n\n(Node\.js is licensed|https:)/m);
   expect(readFileSync(program).includes(text)).toBe(true);
 });

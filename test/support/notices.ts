@@ -7,18 +7,10 @@ import { root } from "./processes.ts";
 /**
  * @param read returns the text of a file in the artefact
  * @param command the folder of the command's bundle, if the artefact has the command
- * @param lacking the command's libraries that the artefact doesn't contain
  */
-export function expectNotices(
-  read: (file: string) => string,
-  command?: string,
-  lacking: readonly string[] = [],
-): void {
+export function expectNotices(read: (file: string) => string, command?: string): void {
   const expectCopy = (file: string, source: string): void => {
-    const sections = readFileSync(join(root, source), "utf8").split(/^(?=## )/m);
-    const isHere = (section: string): boolean =>
-      !lacking.some((name) => section.startsWith(`## ${name} - `));
-    const text = sections.filter(isHere).join("").trim();
+    const text = readFileSync(join(root, source), "utf8").trim();
     expect(read(file).includes(text), `the artefact has ${source}`).toBe(true);
   };
   for (const file of ["LICENSE", "THIRD-PARTY-NOTICES.md"]) expectCopy(file, file);
