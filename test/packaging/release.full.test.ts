@@ -59,8 +59,9 @@ beforeAll(async () => {
   );
   writeFileSync(join(top, "npmrc"), `//${address}/:_authToken=none\n`);
   local = {
-    ...Object.fromEntries(Object.entries(user).filter(([name]) => !/^npm_/i.test(name))),
+    ...Object.fromEntries(Object.entries(user).filter(([name]) => !/^p?npm_/i.test(name))),
     npm_config_registry: `http://${address}/`,
+    pnpm_config_registry: `http://${address}/`,
     npm_config_userconfig: join(top, "npmrc"),
     npm_config_cache: join(top, "cache"),
   };
