@@ -163,8 +163,10 @@ it("a command goes on with the other members if another hub has its member's por
 it("unchanged copies of all members' folders don't hide the members", async () => {
   const { members, configs } = await startInitHub();
   await members[0]!.kill9();
+  // A running member renames its temporary files.
+  const filter = (path: string) => !/\/data$|\.tmp$/.test(path);
   for (const folder of configs.map(([, config]) => dirname(config!)))
-    cpSync(folder, `${folder}.bak`, { recursive: true, filter: (path) => !path.endsWith("/data") });
+    cpSync(folder, `${folder}.bak`, { recursive: true, filter });
   expect((await copseOffline("create", "/a", ...configs[0]!, "--timeout", "20s")).code).toBe(0);
   expect((await copseOffline("status", ...configs[0]!)).out).toContain("another member");
 });
