@@ -14,18 +14,7 @@ interface Break {
   readonly lines: readonly string[];
 }
 
-export const breaks: readonly Break[] = [
-  {
-    step: "`copse locks --prune` is gone",
-    of: "surface",
-    lines: ["copse locks --prune", "copse locks --yes", "copse locks --why VALUE"],
-  },
-  {
-    step: "A missing file exits with 2",
-    of: "surface",
-    lines: ["import /y --file /none exits with 1"],
-  },
-];
+export const breaks: readonly Break[] = [];
 
 export function expectOnlyListed(of: string, found: readonly string[]): void {
   const listed = breaks.flatMap((one) => (one.of === of ? one.lines : []));

@@ -8,8 +8,7 @@ import type { Transport } from "../transport/transport.ts";
 import { Relay, type Seat } from "./relay.ts";
 
 export type TabMessage =
-  /** Without `shares`, a serving tab of 0.16 would send each frame twice. */
-  | { readonly from: string; readonly url: string; readonly shares: true }
+  | { readonly from: string; readonly url: string }
   | { readonly from: string; readonly text: string }
   | { readonly from: string };
 

@@ -24,7 +24,7 @@ export function tabTransport(name: string, own: Transport): Transport {
     const post = (outgoing: TabMessage): void => {
       if (!isOver) channel.postMessage(outgoing);
     };
-    const open = (): void => post({ from: tab, url, shares: true });
+    const open = (): void => post({ from: tab, url });
     const end = (): void => {
       isOver = true;
       clearTimeout(patience);
