@@ -2,7 +2,7 @@
 import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeAll, expect, it } from "vitest";
-import { ProcessFamily } from "../../apps/cli/src/process-tree.ts";
+import { ProcessFamily } from "../../apps/cli/src/supervising/process-tree.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import {
   chromiumFlags,

@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { javaSubject } from "../../packages/server/src/zookeeper/java-subject.ts";
+import { javaSubject } from "../../packages/server/src/clients/zookeeper/java-subject.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 
 it.each([

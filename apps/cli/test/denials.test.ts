@@ -1,7 +1,7 @@
 /** The next step that the command advises after a refusal. */
 import { CopseError } from "@copse/client";
 import { expect, it } from "vitest";
-import { adviceFor } from "../src/denials.ts";
+import { adviceFor } from "../src/terminal/denials.ts";
 
 it.each([
   ["NO_AUTH", "needs the permission to read", "/a", "copse explain read /a"],

@@ -1,6 +1,12 @@
 /** JSON Merge Patch gives the values of RFC 7396, and keeps the text that it doesn't name. */
 import { describe, expect, it } from "vitest";
-import { type JsonObjectText, merged, nestingMax, objectIn, patchIn } from "../src/merge-patch.ts";
+import {
+  type JsonObjectText,
+  merged,
+  nestingMax,
+  objectIn,
+  patchIn,
+} from "../src/writing/merge-patch.ts";
 
 const merge = (target: string, patch: string): string =>
   merged(objectIn(target) as JsonObjectText, patchIn(patch) as JsonObjectText);

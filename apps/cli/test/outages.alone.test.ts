@@ -6,9 +6,9 @@ import { TestEnsemble } from "@copse/testing";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { startHub, temporaryFolder } from "../../../test/support/hub.ts";
 import { freePort, until } from "../../../test/support/processes.ts";
-import { findSecondHubs } from "../src/second-hubs.ts";
-import { downloadSnapshot } from "../src/snapshot-download.ts";
-import { withClient } from "../src/terminal.ts";
+import { findSecondHubs } from "../src/reading/second-hubs.ts";
+import { downloadSnapshot } from "../src/reading/snapshot-download.ts";
+import { withClient } from "../src/terminal/terminal.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 

@@ -20,17 +20,17 @@ import {
   rulesPath,
 } from "@copse/protocol";
 import { adminIdentity, documentOf, type Member } from "@copse/replica";
-import type { MemberFault } from "./alarms/fault.ts";
 import type { ClientSockets } from "./clients/client-sockets.ts";
+import { InnerClient } from "./clients/over-http/inner-client.ts";
+import type { Lockout } from "./clients/zookeeper/lockout.ts";
 import { ConfigError } from "./config-error.ts";
 import { hasRoleRules } from "./credentials/role-rules.ts";
-import { InnerClient } from "./over-http/inner-client.ts";
+import type { MemberFault } from "./fault.ts";
 import { repeatedKeyFault } from "./repeated-keys.ts";
 import { ruleRoots } from "./rule-roots.ts";
 import type { ServerConfig } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
 import { readTextFile } from "./text-file.ts";
-import type { Lockout } from "./zookeeper/lockout.ts";
 
 const lookMs = 20;
 const retryMs = 1_000;

@@ -4,7 +4,7 @@
  */
 import { unwatchFile, watchFile } from "node:fs";
 import type { Logger } from "pino";
-import type { MemberFault } from "./alarms/fault.ts";
+import type { MemberFault } from "./fault.ts";
 
 const lookMs = 1_000;
 

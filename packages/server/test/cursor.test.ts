@@ -1,6 +1,6 @@
 /** Clients with the same version must get the same cursor, so that a cache can merge their GETs. */
 import { expect, it } from "vitest";
-import { ZnodeCursor } from "../src/over-http/cursor.ts";
+import { ZnodeCursor } from "../src/clients/over-http/cursor.ts";
 
 const inSlotTen = { now: () => 0, wall: () => 200_000 };
 

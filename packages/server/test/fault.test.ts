@@ -1,6 +1,6 @@
 /** How long a member shows a fault. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { RecurringFault } from "../src/alarms/fault.ts";
+import { RecurringFault } from "../src/fault.ts";
 
 it("a recurring fault ends a minute after it last occurred", () => {
   vi.useFakeTimers({ toFake: ["performance"] });

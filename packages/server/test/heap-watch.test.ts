@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { heapLimitOf } from "../src/alarms/heap-limit.ts";
 import { HeapWatch } from "../src/alarms/heap-watch.ts";
+import { heapLimitOf } from "../src/heap-limit.ts";
 
 const stops: (() => void)[] = [];
 afterEach(() => {

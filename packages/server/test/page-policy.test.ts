@@ -1,6 +1,6 @@
 /** The servers to which the inspector may connect. */
 import { expect, it } from "vitest";
-import { pagePolicy } from "../src/http/page-policy.ts";
+import { pagePolicy } from "../src/clients/http/page-policy.ts";
 
 const sourcesFor = (urls: string[]) => /connect-src ([^;]*)/.exec(pagePolicy([], urls))![1];
 

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
-import { unfinishedMessageOf, useInflater } from "../src/listeners/ws-internals.ts";
+import { unfinishedMessageOf, useInflater } from "../src/clients/listeners/ws-internals.ts";
 
 it("this version of ws counts fragments, and passes compressed ones to our inflater", async () => {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });

@@ -1,6 +1,6 @@
 import { encodeAliveEvent } from "@copse/protocol/internal";
 import { expect, it } from "vitest";
-import { WsMessage } from "../src/listeners/ws-message.ts";
+import { WsMessage } from "../src/clients/listeners/ws-message.ts";
 
 const textFrame = (text: string): Buffer => Buffer.from([0x81, text.length, ...Buffer.from(text)]);
 

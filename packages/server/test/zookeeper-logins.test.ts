@@ -2,11 +2,11 @@
 import { createHash } from "node:crypto";
 import { pino } from "pino";
 import { expect, it } from "vitest";
+import { ZookeeperLogins } from "../src/clients/zookeeper/logins.ts";
+import { trustedNetworks } from "../src/clients/zookeeper/trusted-networks.ts";
 import { superIdentity } from "../src/credentials/passwords.ts";
 import type { CredentialProver } from "../src/credentials/prover.ts";
 import type { ServerConfig, ZookeeperSettings } from "../src/settings/config.ts";
-import { ZookeeperLogins } from "../src/zookeeper/logins.ts";
-import { trustedNetworks } from "../src/zookeeper/trusted-networks.ts";
 
 function loginsWith(zookeeper: Partial<ZookeeperSettings>): ZookeeperLogins {
   const config = { zookeeper, logger: pino({ level: "silent" }) } as unknown as ServerConfig;

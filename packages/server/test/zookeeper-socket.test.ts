@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { Traffic } from "@copse/zookeeper";
 import { expect, it } from "vitest";
 import type { ClientSocket, MessageSocket } from "../src/clients/client-socket.ts";
-import { ZookeeperSocket } from "../src/zookeeper/zookeeper-socket.ts";
+import { ZookeeperSocket } from "../src/clients/zookeeper/zookeeper-socket.ts";
 
 /** A request for a new session: length, version, zxid, timeout, session, password. */
 const greeting = Buffer.alloc(48);

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { type Copse, connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
-import { processesBelow } from "../../../apps/cli/src/process-tree.ts";
+import { processesBelow } from "../../../apps/cli/src/supervising/process-tree.ts";
 import { metric } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";

@@ -5,8 +5,8 @@ import { formatJson } from "@copse/client/subtree-text";
 import { lockoutSubject } from "@copse/protocol/layouts";
 import { ruleRoots } from "@copse/server/rule-roots";
 import { UsageError } from "../exit-code.ts";
-import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
-import { inputTextOf, jsonIn } from "../text-files.ts";
+import { inputTextOf, jsonIn } from "../files/text-files.ts";
+import { note, print, printLines, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 const rulesPath = "/copse/rules";
 const lockoutMsMax = 5_000;

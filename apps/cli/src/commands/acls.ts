@@ -2,9 +2,9 @@
 
 import type { AclItem, Permission, Scheme } from "@copse/client";
 import type { CarriedZnode } from "@copse/client/subtree";
-import { textOfAclItem } from "../acl-text.ts";
 import { UsageError } from "../exit-code.ts";
-import { print, type SharedFlags, withClient } from "../terminal.ts";
+import { textOfAclItem } from "../terminal/acl-text.ts";
+import { print, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 const permissions: readonly string[] = ["read", "write", "create", "delete", "admin"];
 /** ZooKeeper's letters. */

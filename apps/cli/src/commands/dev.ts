@@ -8,14 +8,14 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigError } from "@copse/server";
-import { announceDevHub } from "../dev-address.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { listFolder } from "../folders/folder-listing.ts";
 import { SavedFiles } from "../folders/saved-files.ts";
 import { type AppHub, isInUse, startAppHub } from "../serving/app-hub.ts";
+import { announceDevHub } from "../serving/dev-address.ts";
 import { portDefault } from "../setup/hub-plan.ts";
-import { supervise } from "../supervision.ts";
-import { interruptSignal, print } from "../terminal.ts";
+import { supervise } from "../supervising/supervision.ts";
+import { interruptSignal, print } from "../terminal/terminal.ts";
 import { applyFolder } from "./apply.ts";
 
 export interface DevFlags {

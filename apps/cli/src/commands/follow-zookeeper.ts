@@ -24,7 +24,7 @@ import {
   progress,
   type SharedFlags,
   withClient,
-} from "../terminal.ts";
+} from "../terminal/terminal.ts";
 import { withoutAcls } from "./acls.ts";
 
 export interface Following {

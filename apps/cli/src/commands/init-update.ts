@@ -13,7 +13,7 @@ import {
   writePeers,
   writeRejoin,
 } from "../setup/written-hub.ts";
-import { print, printAll, type SharedFlags, shellWord } from "../terminal.ts";
+import { print, printAll, type SharedFlags, shellWord } from "../terminal/terminal.ts";
 
 export function updateFolder(top: string, { output }: SharedFlags): void {
   const below = existsSync(join(top, ".")) ? readdirSync(top).sort() : [];

@@ -22,7 +22,7 @@ import {
   privateNetworks,
 } from "../setup/hub-plan.ts";
 import { withAnswers } from "../setup/questions.ts";
-import { print, printLines, type SharedFlags, shellWord } from "../terminal.ts";
+import { print, printLines, type SharedFlags, shellWord } from "../terminal/terminal.ts";
 
 export async function init(
   top: string,

@@ -19,7 +19,7 @@ import {
   WrittenHub,
   type WrittenMember,
 } from "../setup/written-hub.ts";
-import { note, print, printAll, type SharedFlags, shellWord } from "../terminal.ts";
+import { note, print, printAll, type SharedFlags, shellWord } from "../terminal/terminal.ts";
 
 export function rotateKey(config: string, { output }: SharedFlags): void {
   const hub = new WrittenHub(config);

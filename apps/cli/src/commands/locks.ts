@@ -4,7 +4,7 @@ import { leasesAwaitedBy } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError, type ShownQueue } from "@copse/client";
 import { inBatches } from "@copse/client/internal";
 import { joinPath, standingOf } from "@copse/client/path";
-import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 import { breakReservation } from "./reservations.ts";
 
 const dataCharactersMax = 60;

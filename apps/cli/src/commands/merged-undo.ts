@@ -7,8 +7,8 @@
 import { lateUndoOf } from "@copse/analysis/late-undo";
 import { type Copse, CopseError, type Guard } from "@copse/client";
 import { type HistoryChange, history, type UndoResult } from "@copse/client/history";
-import { rehearse } from "../dry-run.ts";
-import { shellWord } from "../terminal.ts";
+import { shellWord } from "../terminal/terminal.ts";
+import { rehearse } from "../writing/dry-run.ts";
 
 /** The most guards that every hub accepts on one write. */
 const znodesMax = 16;

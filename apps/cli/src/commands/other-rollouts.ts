@@ -8,7 +8,7 @@
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { canaryName, type RunningRollout, rollouts } from "@copse/client/subscribers";
 import type { RestorePlan } from "@copse/client/subtree-restore";
-import { applierName, note, shellWord } from "../terminal.ts";
+import { applierName, note, shellWord } from "../terminal/terminal.ts";
 import { nameOf } from "./subscribers.ts";
 
 const rolloutRoot = "/copse/rollout";

@@ -9,7 +9,7 @@ import {
   lastRunOf,
   workerDescriptionIn,
 } from "@copse/protocol/layouts";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 const namedKeysMax = 10;
 

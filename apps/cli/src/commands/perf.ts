@@ -1,7 +1,7 @@
 /** perf: measures the hub's speed. */
 import { randomBytes } from "node:crypto";
 import { UsageError } from "../exit-code.ts";
-import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface PerfFlags {
   readonly seconds: number;

@@ -1,7 +1,7 @@
 /** quota: limits for subtrees. */
 import { isCopseError } from "@copse/client";
 import { UsageError } from "../exit-code.ts";
-import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface QuotaFlags {
   readonly count?: number;

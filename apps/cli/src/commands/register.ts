@@ -12,7 +12,7 @@ import * as https from "node:https";
 import { nameOf, parentOf } from "@copse/client/path";
 import { services, type TryContext } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
-import { supervise } from "../supervision.ts";
+import { supervise } from "../supervising/supervision.ts";
 import {
   interruptSignal,
   note,
@@ -20,7 +20,7 @@ import {
   openLasting,
   print,
   type SharedFlags,
-} from "../terminal.ts";
+} from "../terminal/terminal.ts";
 import { servicePathOf } from "./services.ts";
 
 interface RegisterFlags {

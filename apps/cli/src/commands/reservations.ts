@@ -7,7 +7,13 @@ import {
   spanOf,
 } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError } from "@copse/client";
-import { print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
+import {
+  print,
+  printTable,
+  type SharedFlags,
+  shellWord,
+  withClient,
+} from "../terminal/terminal.ts";
 
 const ownerCharactersMax = 60;
 

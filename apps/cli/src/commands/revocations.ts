@@ -8,7 +8,7 @@ import { type Copse, isCopseError } from "@copse/client";
 import { history } from "@copse/client/history";
 import { UsageError } from "../exit-code.ts";
 import { ownIssuer } from "../setup/roles.ts";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface RevokeFlags {
   readonly before?: string;

@@ -10,7 +10,7 @@ import type {
   RolloutValue,
 } from "@copse/recipes/rollout";
 import { exitCode, UsageError } from "../exit-code.ts";
-import { interruptSignal, note, print, type SharedFlags } from "../terminal.ts";
+import { interruptSignal, note, print, type SharedFlags } from "../terminal/terminal.ts";
 import { counted, printReasons, spaced } from "./subscribers.ts";
 
 export interface RolloutFlags {

@@ -1,6 +1,6 @@
 /** search: the values that contain a text, printed as they are found. */
 import { countOf, searchValues } from "@copse/analysis/diagnosis";
-import { note, printAll, type SharedFlags, withClient } from "../terminal.ts";
+import { note, printAll, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export async function search(wanted: string, top: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {

@@ -5,7 +5,14 @@ import { nameOf } from "@copse/client/path";
 import { listService, type ServiceListing, setDrained } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
 import { pathOf } from "../settings/flags.ts";
-import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
+import {
+  note,
+  print,
+  printTable,
+  type SharedFlags,
+  shellWord,
+  withClient,
+} from "../terminal/terminal.ts";
 
 interface InstanceRow {
   readonly id?: string;

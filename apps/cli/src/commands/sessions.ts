@@ -1,6 +1,6 @@
 /** session list and session kill. */
 import type { ShownReader, ShownSession } from "@copse/client";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export async function listSessions(shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {

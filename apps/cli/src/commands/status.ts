@@ -10,7 +10,7 @@ import {
 } from "@copse/analysis/diagnosis";
 import { isCopseError } from "@copse/client";
 import { exitCode, UsageError } from "../exit-code.ts";
-import { findSecondHubs } from "../second-hubs.ts";
+import { findSecondHubs } from "../reading/second-hubs.ts";
 import type { OtherMembers } from "../setup/other-members.ts";
 import {
   print,
@@ -19,7 +19,7 @@ import {
   shellWord,
   withClient,
   withoutPasswords,
-} from "../terminal.ts";
+} from "../terminal/terminal.ts";
 
 export async function showStatus(
   shared: SharedFlags,

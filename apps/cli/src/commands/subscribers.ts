@@ -13,7 +13,7 @@ import {
   withdraw,
 } from "@copse/client/subscribers";
 import { exitCode, UsageError } from "../exit-code.ts";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface SubscribersFlags {
   /** Percent. */

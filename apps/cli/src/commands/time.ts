@@ -1,5 +1,5 @@
 /** time: the state's time. */
-import { print, type SharedFlags, withClient } from "../terminal.ts";
+import { print, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export async function showTime(shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (client) => {

@@ -10,7 +10,14 @@ import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../s
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
 import { variableSigner } from "../setup/variable-access.ts";
 import { memberOf, usageErrorOf, WrittenHub } from "../setup/written-hub.ts";
-import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
+import {
+  note,
+  print,
+  printTable,
+  type SharedFlags,
+  shellWord,
+  withClient,
+} from "../terminal/terminal.ts";
 
 export interface TokenFlags {
   readonly config?: string;

@@ -7,8 +7,8 @@ import type { Copse } from "@copse/client";
 import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
-import { missingHistoryOf } from "../history-policy.ts";
-import { shellWord } from "../terminal.ts";
+import { shellWord } from "../terminal/terminal.ts";
+import { missingHistoryOf } from "../writing/history-policy.ts";
 
 const wanted = "a zxid, a time such as 2026-12-31T18:00, how long ago (10m, 2h, 3d), or v3";
 

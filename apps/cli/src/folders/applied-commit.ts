@@ -10,7 +10,7 @@
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { joinPath, parentOf, relativePath } from "@copse/client/path";
 import { isFields } from "@copse/protocol/layouts";
-import { type JsonSchema, recordName, schemaPlaceOf } from "../stored-schemas.ts";
+import { type JsonSchema, recordName, schemaPlaceOf } from "../writing/stored-schemas.ts";
 import type { FolderCommit } from "./git-folder.ts";
 
 export interface AppliedCommit extends FolderCommit {

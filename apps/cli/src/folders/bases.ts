@@ -11,7 +11,7 @@ import {
   type PastZnode,
 } from "@copse/client/history";
 import { UsageError } from "../exit-code.ts";
-import { applierName } from "../terminal.ts";
+import { applierName } from "../terminal/terminal.ts";
 import { type FileData, valueIn } from "./file-values.ts";
 import type { CommittedFile } from "./git-folder.ts";
 

@@ -7,7 +7,7 @@ import { basename, join, resolve } from "node:path";
 import { nameOf } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { HeldError, UsageError } from "../exit-code.ts";
-import { replaceFile } from "../whole-files.ts";
+import { replaceFile } from "../files/whole-files.ts";
 import { bytesIn, contentFor, type FileData, isSameValue, usualEndingOf } from "./file-values.ts";
 import {
   type FolderListing,

@@ -1,6 +1,6 @@
 /** What `JSON.parse` accepts in a file, although programs would lose a value or fail on it. */
 import { visit } from "jsonc-parser";
-import { jsonIn } from "../text-files.ts";
+import { jsonIn } from "../files/text-files.ts";
 
 /** Of JSON and YAML. Most parsers and validators are recursive. */
 export const levelsMax = 500;

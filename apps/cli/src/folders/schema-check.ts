@@ -4,7 +4,7 @@ import { jsonSchemas } from "@copse/replica/json-schemas";
 import { ignoredConstraintsIn } from "@copse/schemas";
 import { schemaFor } from "@copse/tree";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 import type { FileData } from "./file-values.ts";
 import type { FolderContent, GivenSchema } from "./folder-reading.ts";
 

@@ -27,7 +27,7 @@ import type { Socket } from "node:net";
 import { basename, dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { UsageError } from "../exit-code.ts";
-import { ProcessFamily } from "../process-tree.ts";
+import { ProcessFamily } from "../supervising/process-tree.ts";
 
 export interface FileCommands {
   readonly check?: string;

@@ -16,7 +16,7 @@ import {
   withFallbacks,
 } from "@copse/protocol/layouts";
 import { listService, type ServiceEntry } from "@copse/recipes/service";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 export type ServiceFormat = "nginx" | "prometheus";
 

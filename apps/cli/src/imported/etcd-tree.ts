@@ -4,7 +4,7 @@ import { parentOf, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import type { EtcdAccess } from "@copse/etcd";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 const impossible = /\/\/|\/\.{1,2}(\/|$)|.\/$|\0/;
 

@@ -4,7 +4,7 @@
  */
 import { defaultLimits } from "@copse/protocol";
 import type { SourceZnode } from "@copse/zookeeper";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 /** By a grant's SCHEME:ID. */
 const needs: readonly (readonly [RegExp, string])[] = [

@@ -5,7 +5,7 @@ import { absolutePath, relativePath } from "@copse/client/path";
 import type { Conflict } from "@copse/client/subtree";
 import { parseSubtree, type SubtreeText } from "@copse/client/subtree-text";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 export interface NumberedText extends SubtreeText {
   /** The line of each path. */

@@ -3,7 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { parentOf } from "@copse/client/path";
 import type { saveForeignTree } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 import { refuseMaskedDigests } from "./masked-digests.ts";
 import { grantsOf, type ZookeeperTree } from "./zookeeper-tree.ts";
 

@@ -5,9 +5,9 @@ import type { AclItem } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { quotaIn, readDataFiles, type SourceZnode, ZookeeperSource } from "@copse/zookeeper";
-import { textOfAclItem } from "../acl-text.ts";
 import { UsageError } from "../exit-code.ts";
-import { note, progress, shellWord } from "../terminal.ts";
+import { textOfAclItem } from "../terminal/acl-text.ts";
+import { note, progress, shellWord } from "../terminal/terminal.ts";
 import { noteNeededSettings } from "./needed-settings.ts";
 
 export interface SourceFlags {

@@ -14,7 +14,7 @@ import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
 import { listRevoked, type RevokeFlags, revoke } from "../commands/revocations.ts";
 import { collect, integer } from "../settings/flags.ts";
 import { rulesOf } from "../setup/roles.ts";
-import { printLines } from "../terminal.ts";
+import { printLines } from "../terminal/terminal.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
 export function addAccessCommands(program: Command, shared: FlagSource): void {

@@ -5,7 +5,7 @@
  */
 import type { Command } from "commander";
 import { exitCode } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 import { isWriting } from "./common-options.ts";
 
 /** They change a hub or files in several steps, and have no `--why`. */

@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { DevFlags } from "../commands/dev.ts";
 import { UsageError } from "../exit-code.ts";
 import type { ServeFlags } from "../settings/environment.ts";
-import { printLines } from "../terminal.ts";
+import { printLines } from "../terminal/terminal.ts";
 import { programArgument } from "./wrapped-program.ts";
 
 /** Lazy, because loading the server is slow. */
@@ -76,7 +76,7 @@ export function addServerCommands(program: Command): () => Promise<void> {
   program
     .command("hash-password")
     .description("read a password from standard input and print the line for --super-file")
-    .action(async () => (await import("../password.ts")).printPasswordHash());
+    .action(async () => (await import("../commands/password.ts")).printPasswordHash());
   return async () => {
     await Promise.all([member, edge].map(addSettings));
   };

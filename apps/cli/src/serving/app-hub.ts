@@ -11,7 +11,7 @@ import type { AppliedHub } from "../folders/saved-files.ts";
 import { readConfigFile } from "../settings/config-file.ts";
 import type { ServeFlags } from "../settings/environment.ts";
 import { accessTo } from "../setup/hub-access.ts";
-import type { SharedFlags } from "../terminal.ts";
+import type { SharedFlags } from "../terminal/terminal.ts";
 import { type ServingProcess, startServing } from "./serving-process.ts";
 
 export interface AppHubTerms {

@@ -3,7 +3,7 @@
  * except for notes on unused features. Fields can come from clients, so every line is `printable`.
  */
 import { levels } from "pino";
-import { printable } from "../terminal.ts";
+import { printable } from "../terminal/terminal.ts";
 
 interface LoggedEvent {
   readonly level: number;

@@ -1,6 +1,6 @@
 /** The greeting of `npm start`. Each command in it works as printed, against this hub. */
 import { isTrusting, type Server, type ServerConfig, settingTable } from "@copse/server";
-import { printLines, shellWord } from "../terminal.ts";
+import { printLines, shellWord } from "../terminal/terminal.ts";
 
 const example = "/config/site";
 

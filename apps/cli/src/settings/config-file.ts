@@ -13,7 +13,7 @@ import {
   printParseErrorCode,
 } from "jsonc-parser";
 import { UsageError } from "../exit-code.ts";
-import { decodeFile } from "../text-files.ts";
+import { decodeFile } from "../files/text-files.ts";
 import { settingOf, settings } from "./settings.ts";
 
 const remarks = ["$schema", "$comment"];

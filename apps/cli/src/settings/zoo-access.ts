@@ -4,7 +4,7 @@
  * Invariant: each such line becomes a setting, or gets a warning that says what to do.
  */
 import { settingTable } from "@copse/server";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 interface AccessLines {
   readonly unused: ReadonlyMap<string, string>;

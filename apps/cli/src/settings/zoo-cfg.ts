@@ -4,8 +4,8 @@ import { basename, dirname, join, resolve } from "node:path";
 import { defaultLimits } from "@copse/protocol";
 import { getProperties } from "properties-file";
 import { UsageError } from "../exit-code.ts";
-import { note, printLines } from "../terminal.ts";
-import { textOf } from "../text-files.ts";
+import { textOf } from "../files/text-files.ts";
+import { note, printLines } from "../terminal/terminal.ts";
 import { accessOf, noteAccess } from "./zoo-access.ts";
 
 type Settings = Record<string, unknown>;

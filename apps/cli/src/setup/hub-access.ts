@@ -16,7 +16,7 @@ import {
   signToken,
 } from "@copse/server";
 import { readConfigFile } from "../settings/config-file.ts";
-import { note, type SharedFlags, tokenIn } from "../terminal.ts";
+import { note, type SharedFlags, tokenIn } from "../terminal/terminal.ts";
 import { ownIssuer } from "./roles.ts";
 import { directUrlsOf, usageErrorOf, WrittenHub } from "./written-hub.ts";
 

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { prefixOf } from "../settings/hub-prefix.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 
 export interface InitAnswers {
   readonly name?: string;

@@ -4,8 +4,8 @@ import { isIP } from "node:net";
 import { join, resolve } from "node:path";
 import { type GivenSettings, isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
+import { bytesOf, jsonIn, textOf } from "../files/text-files.ts";
 import { settingOf } from "../settings/settings.ts";
-import { bytesOf, jsonIn, textOf } from "../text-files.ts";
 import { serviceOf } from "./host-files.ts";
 import {
   dropInFile,

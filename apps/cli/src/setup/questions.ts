@@ -1,7 +1,7 @@
 /** The questions of `copse init` in a terminal. A flag answers each of them. */
 import { createInterface } from "node:readline/promises";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
+import { note } from "../terminal/terminal.ts";
 import { addressOf, advertisedOf, type InitAnswers } from "./hub-plan.ts";
 
 type Prompt = (text: string) => Promise<string>;

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import { UsageError } from "../exit-code.ts";
-import { jsonIn, textOf } from "../text-files.ts";
+import { jsonIn, textOf } from "../files/text-files.ts";
 import { jsonOf } from "./hub-folder.ts";
 import { replaceFile, type WrittenHub, type WrittenMember } from "./written-hub.ts";
 

@@ -5,8 +5,8 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../exit-code.ts";
-import { note } from "../terminal.ts";
-import { jsonIn, textOf } from "../text-files.ts";
+import { jsonIn, textOf } from "../files/text-files.ts";
+import { note } from "../terminal/terminal.ts";
 import type { WrittenHub } from "./written-hub.ts";
 
 const recordFile = "tokens.ndjson";

@@ -10,7 +10,7 @@ import type { GivenIdentity, GivenSettings } from "@copse/server";
 import { containerPort } from "../settings/container-defaults.ts";
 import { hasHubSecret, isInImage } from "../settings/hub-variables.ts";
 import { variableSettings } from "../settings/variable-settings.ts";
-import type { SharedFlags } from "../terminal.ts";
+import type { SharedFlags } from "../terminal/terminal.ts";
 import { adminTokens, areAmong, hasCredential, urlOf } from "./hub-access.ts";
 import { secretFolder } from "./hub-secret.ts";
 

@@ -7,7 +7,7 @@
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { heapLimit } from "./heap-limit.ts";
+import { heapLimit } from "../heap-limit.ts";
 
 /** Shares of the limit after a full collection, at which each state begins and ends. */
 const tightShare = 0.65;

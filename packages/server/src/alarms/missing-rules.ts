@@ -4,7 +4,7 @@
  */
 import type { Member } from "@copse/replica";
 import type { Logger } from "pino";
-import type { FaultSource, MemberFault } from "./fault.ts";
+import type { FaultSource, MemberFault } from "../fault.ts";
 
 const text = "this hub has no rules, so it serves only admins";
 const aclsAlone = JSON.stringify({ version: 1, otherwise: "allow", rules: [] });

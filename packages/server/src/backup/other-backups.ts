@@ -10,8 +10,8 @@ import { basename, dirname } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { loadSnapshot, readOnly } from "@copse/log";
 import type { Member } from "@copse/replica";
-import type { FaultSource, MemberFault } from "../alarms/fault.ts";
 import { FileDisk } from "../disk/file-disk.ts";
+import type { FaultSource, MemberFault } from "../fault.ts";
 
 /** Between looks while there is a fault. */
 const lookMs = 1_000;

@@ -9,13 +9,13 @@ import { subprotocol } from "@copse/protocol";
 import type { Gateway, Input, Member } from "@copse/replica";
 import type { CredentialProver } from "../credentials/prover.ts";
 import type { ClientTls } from "../endpoint.ts";
-import type { FailureLog } from "../http/failure.ts";
-import { type Http, upgradePaths } from "../http/http.ts";
 import type { Rate } from "../rates.ts";
 import type { TrustedProxies } from "./client-address.ts";
 import type { Carrier } from "./client-socket.ts";
 import type { Entrance, UpgradeReason } from "./entrance.ts";
 import { passedOn } from "./failover.ts";
+import type { FailureLog } from "./http/failure.ts";
+import { type Http, upgradePaths } from "./http/http.ts";
 import type { OriginList } from "./origin.ts";
 
 export interface ListenerOptions {

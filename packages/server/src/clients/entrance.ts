@@ -1,7 +1,7 @@
 /** Limits for new connections: in all, for each address, and for each address and second. */
 import { spareParameter } from "@copse/protocol/layouts";
 import { accountKey } from "@copse/replica";
-import type { MemberFault } from "../alarms/fault.ts";
+import type { MemberFault } from "../fault.ts";
 import { type Rate, TokenBucket, turnOfLoop } from "../rates.ts";
 
 export interface EntranceLimits {

@@ -6,7 +6,7 @@
  *
  * Invariant: a request that is passed on has had no effect, so any method can be repeated.
  */
-import type { HttpAnswer } from "../http/http-exchange.ts";
+import type { HttpAnswer } from "./http/http-exchange.ts";
 
 export const failoverHeader = "copse-failover";
 

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { headerBytesMax } from "../listeners/ws-listener.ts";
+import { headerBytesMax } from "./listeners/ws-listener.ts";
 
 export interface UwsRequest {
   getMethod(): string;

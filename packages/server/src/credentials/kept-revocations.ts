@@ -17,12 +17,12 @@ import {
   type Proof,
   Revocations,
 } from "@copse/replica";
-import type { FaultSource, MemberFault } from "../alarms/fault.ts";
 import type { ClientSockets } from "../clients/client-sockets.ts";
+import { InnerClient } from "../clients/over-http/inner-client.ts";
 import { ConfigError } from "../config-error.ts";
 import { hadDataFilesOf } from "../disk/had-data-place.ts";
 import { makeFolder, syncFolder } from "../disk/sync-folder.ts";
-import { InnerClient } from "../over-http/inner-client.ts";
+import type { FaultSource, MemberFault } from "../fault.ts";
 import type { ServerConfig } from "../settings/config.ts";
 
 interface RevocationsFile {

@@ -1,6 +1,6 @@
 /** The page never waits for an issuer; its last metadata stay valid while it does not answer. */
 import type { Logger } from "pino";
-import { RecurringFault } from "../alarms/fault.ts";
+import { RecurringFault } from "../fault.ts";
 import type { IdentitySettings } from "./identity-file.ts";
 import { discover, faultOf, isTrustedUrl } from "./key-set.ts";
 

@@ -3,7 +3,7 @@
 import type { Credential, Identity } from "@copse/protocol";
 import { type AuthOutcome, adminIdentity, type Proof, type Trace } from "@copse/replica";
 import type { Logger } from "pino";
-import type { MemberFault } from "../alarms/fault.ts";
+import type { MemberFault } from "../fault.ts";
 import { TokenBucket } from "../rates.ts";
 import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";

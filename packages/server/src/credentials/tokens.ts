@@ -14,8 +14,8 @@ import {
   decodeJwt,
   decodeProtectedHeader,
 } from "jose";
-import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
+import type { MemberFault } from "../fault.ts";
 import { readTextFile } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
 import { type LoginOutcome, loginClaim, loginFor } from "./invitations.ts";

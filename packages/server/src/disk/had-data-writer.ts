@@ -6,7 +6,7 @@
 import { rename, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Member } from "@copse/replica";
-import type { FaultSource, MemberFault } from "../alarms/fault.ts";
+import type { FaultSource, MemberFault } from "../fault.ts";
 import type { ServerConfig } from "../settings/config.ts";
 import { noteText, readNote } from "./had-data.ts";
 import { hadDataFilesOf, needsHadData } from "./had-data-place.ts";

@@ -1,7 +1,7 @@
 /** Adds the metrics of a member's edges to its own. */
 
 import { AggregatorRegistry, type Registry } from "prom-client";
-import type { ServerMetrics } from "../http/http.ts";
+import type { ServerMetrics } from "../clients/http/http.ts";
 import type { MetricList } from "./metric-list.ts";
 import { fullName, histogramRows, labelledRows, numberRows } from "./metric-rows.ts";
 

@@ -4,8 +4,9 @@
  * Invariant: a stranger can claim any id in a handshake. So an unproved refusal is only a note,
  * which explains the absence of a known member.
  */
-import { type FaultSource, type MemberFault, RecurringFault } from "../alarms/fault.ts";
+
 import { forkSteps, replacementSteps } from "../disk/damage-advice.ts";
+import { type FaultSource, type MemberFault, RecurringFault } from "../fault.ts";
 import type { HandshakeError } from "./peer-handshake.ts";
 
 /** A member dials again within three seconds. */

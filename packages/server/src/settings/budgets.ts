@@ -7,7 +7,7 @@ import {
   openBudgets,
   openClassBudget,
 } from "@copse/replica";
-import { heapLimit } from "../alarms/heap-limit.ts";
+import { heapLimit } from "../heap-limit.ts";
 
 export interface ServerBudgets extends BudgetLimits {
   /** Fewer if the host allows fewer files. */

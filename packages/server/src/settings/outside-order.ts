@@ -1,7 +1,7 @@
 /** An external engine that orders for members, and feeds them as members feed edges. */
 import type { EngineName } from "@copse/protocol";
 import type { FedMember, Mesh } from "@copse/replica";
-import type { MemberFault } from "../alarms/fault.ts";
+import type { MemberFault } from "../fault.ts";
 
 export interface OutsideOrder extends Mesh {
   readonly name: EngineName;
