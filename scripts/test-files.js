@@ -2,10 +2,18 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, normalize, relative } from "node:path";
 import { root } from "./bootstrap.js";
+import { tiersIn } from "./tiers.js";
 
 /** @returns {string[]} paths from the root */
 export function testFiles() {
   return ["test", "packages", "apps"].flatMap(testsIn);
+}
+
+/** @param {readonly import("./tiers.js").Tier[]} tiers */
+export function filesOutside(tiers) {
+  return testFiles().filter(
+    (file) => !tiersIn(readFileSync(join(root, file), "utf8")).some((tier) => tiers.includes(tier)),
+  );
 }
 
 /** @type {(folder: string) => string[]} */

@@ -1,15 +1,14 @@
 /**
  * `npm test`: installs, builds and tests, from a fresh clone.
  *
- *     --rest        the tests that CI runs after the quick ones
- *     --release     all tests of CI, and those that a release must pass too
+ *     --ci          the tests that CI runs after the quick ones
  *     --full        all tests, with the sizes of `test:full`
  *     --shard NAME  one part of the tests (`shards.js`)
  *     --fresh       a long run doesn't resume (`long-run.js`)
  *     --no-skips    a skipped test counts as failed, except for those of `skips.js`
  *
  * Other arguments go to vitest. The last line is `N passed, N failed`, followed by `, N skipped` if
- * tests were skipped. Formatting counts as one test, and so does each of the three type checks.
+ * tests were skipped. Formatting counts as one test, and so does each type check.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,9 +22,10 @@ import { shareLock, takeLock } from "./run-lock.js";
 import { pathsOf, shards } from "./shards.js";
 import { excusedSkips } from "./skips.js";
 import { needsBundles, needsChromium } from "./test-files.js";
+import { filterFor } from "./tiers.js";
 
 const given = process.argv.slice(2);
-const asked = ["full", "release", "rest"].filter((name) => take(`--${name}`, 1) !== undefined);
+const asked = ["full", "ci"].filter((name) => take(`--${name}`, 1) !== undefined);
 const isFresh = take("--fresh", 1) !== undefined;
 const areSkipsFailures = take("--no-skips", 1) !== undefined;
 const shard = take("--shard", 2);
@@ -33,9 +33,10 @@ if (asked.length > 1) refuse(`--${asked.join(" and --")} exclude each other`);
 if (shard !== undefined && !shards.includes(shard))
   refuse(`--shard must be one of ${shards.join(", ")}`);
 const isPart = given.some((argument) => !argument.startsWith("--"));
-/** `ci` is `quick` and `rest` together. */
-const tier = asked[0] ?? (isPart || shard !== undefined ? "ci" : "quick");
-const isLong = !isPart && tier !== "quick";
+const tier = asked[0] ?? "quick";
+const tiers = tiersToRun();
+const isQuick = tiers.at(-1) === "quick";
+const isLong = !isPart && !isQuick;
 const startedAt = Date.now();
 const artifacts = join(root, "test/.artifacts");
 const lock = join(artifacts, "long-run.lock");
@@ -53,7 +54,7 @@ const mayInstall = needsChromium([...paths, ...given]);
 const chromium = mayInstall ? installDebianChromium() : null;
 prepare("all", shard !== undefined || needsBundles(given) ? "bundled" : "compiled");
 await chromium;
-if (!isPart && tier !== "rest" && (shard ?? "core") === "core") Object.assign(summary, runChecks());
+if (!isPart && tier !== "ci" && (shard ?? "core") === "core") Object.assign(summary, runChecks());
 await runTests();
 const isGreen = printSummary();
 run?.end(isGreen);
@@ -67,6 +68,16 @@ function take(flag, words) {
   return given.includes(flag) ? given.splice(given.indexOf(flag), words).at(-1) : undefined;
 }
 
+/**
+ * With a path or a shard, `npm test` runs all that CI runs there.
+ * @returns {import("./tiers.js").Tier[]}
+ */
+function tiersToRun() {
+  if (tier === "full") return ["quick", "ci", "full"];
+  if (tier === "ci") return ["ci"];
+  return isPart || shard !== undefined ? ["quick", "ci"] : ["quick"];
+}
+
 /** @param {string} reason */
 function refuse(reason) {
   console.error(`copse: ${reason}`);
@@ -75,7 +86,7 @@ function refuse(reason) {
 
 function beginLongRun() {
   const settings = Object.entries(process.env).filter(([name]) => name.startsWith("COPSE_"));
-  const selection = [process.version, tier, shard ?? "", ...given, ...settings.sort().flat()];
+  const selection = [process.version, tiers, shard ?? "", ...given, ...settings.sort().flat()];
   const mayResume = !isFresh && !process.env["CI"];
   const begun = new LongRun(root, selection.map(String), { seed: newSeed, mayResume });
   if (begun.earlierMs > 0)
@@ -90,27 +101,24 @@ async function runTests() {
   writeFileSync(passedFiles, JSON.stringify([...(run?.passed.keys() ?? [])]));
   const seed = run?.seed ?? newSeed;
   if (tier === "full") console.log(`copse: COPSE_SEED=${seed} repeats the random tests`);
-  const tests = spawn(
-    process.execPath,
-    [toolOf("vitest"), "run", "--config", "test/vitest.config.ts", ...paths, ...given],
-    {
-      cwd: root,
-      stdio: "inherit",
-      env: {
-        ...process.env,
-        // Debian puts nginx and others there, and leaves them out of an ordinary user's PATH.
-        PATH: [process.env.PATH, "/usr/sbin", "/sbin"].join(delimiter),
-        COPSE_TEST_REPORT: join(artifacts, "report.json"),
-        COPSE_TEST_SUMMARY: counts,
-        COPSE_TEST_TIER: tier,
-        COPSE_TEST_PASSED: passedFiles,
-        COPSE_TEST_RECORD: run?.record,
-        ...findChromium({ mayInstall }),
-        ...(isPart ? {} : { COPSE_TEST_BRIEF: "1" }),
-        ...(tier === "full" ? { COPSE_FULL: "1", COPSE_SEED: seed } : {}),
-      },
+  const flags = ["--config", "test/vitest.config.ts", `--tags-filter=${filterFor(tiers)}`];
+  const tests = spawn(process.execPath, [toolOf("vitest"), "run", ...flags, ...paths, ...given], {
+    cwd: root,
+    stdio: "inherit",
+    env: {
+      ...process.env,
+      // Debian puts nginx and others there, and leaves them out of an ordinary user's PATH.
+      PATH: [process.env.PATH, "/usr/sbin", "/sbin"].join(delimiter),
+      COPSE_TEST_REPORT: join(artifacts, "report.json"),
+      COPSE_TEST_SUMMARY: counts,
+      COPSE_TEST_TIERS: tiers.join(" "),
+      COPSE_TEST_PASSED: passedFiles,
+      COPSE_TEST_RECORD: run?.record,
+      ...findChromium({ mayInstall }),
+      ...(isPart ? {} : { COPSE_TEST_BRIEF: "1" }),
+      ...(tier === "full" ? { COPSE_FULL: "1", COPSE_SEED: seed } : {}),
     },
-  );
+  });
   if (isLong) shareLock(lock, tests.pid);
   await once(tests, "close");
   rmSync(passedFiles);
@@ -140,7 +148,7 @@ function printSummary() {
   for (const [need, count] of Object.entries(skipped))
     console.log(`${count} skipped, ${count === 1 ? "which needs" : "which need"} ${need}`);
   const earlier = run?.earlierMs ? `, after ${minutesOf(run.earlierMs)} of earlier attempts` : "";
-  const more = tier === "quick" ? "; `npm run test:rest` runs the other tests of CI" : "";
+  const more = isQuick ? "; `npm run test:ci` runs the other tests of CI" : "";
   console.log(`took ${minutesOf(Date.now() - startedAt)}${earlier}${more}`);
   const third = allowed === 0 ? "" : `, ${allowed} skipped`;
   console.log(`${passed} passed, ${failures} failed${third}`);

@@ -121,7 +121,7 @@ describe("a record", () => {
   });
 });
 
-it("vitest's reporter records all that a killed run has seen", { tags: "slow" }, async () => {
+it("vitest's reporter records all that a killed run has seen", { tags: "ci" }, async () => {
   const test = (code: string) => `import { it } from "vitest"; it("a test", ${code});`;
   const { folder, begin } = newClone({
     "1.test.js": test("() => {}"),
@@ -210,12 +210,12 @@ it("a build waits for the build of another process, but not for its exit", async
 });
 
 it.each([
-  [["contracts/barrier"], false],
-  [["contracts/barrier", "e2e/command."], true],
+  [["contracts/locks/barrier"], false],
+  [["contracts/locks/barrier", "e2e/command/command."], true],
   [["browser/flags"], true],
-  [["contracts/barrier.test.ts:12"], false],
-  [["contracts/barrier", "--silent", "browser/flags"], true],
-  [["contracts/barrier", "-t", "flags"], false],
+  [["contracts/locks/barrier.test.ts:12"], false],
+  [["contracts/locks/barrier", "--silent", "browser/flags"], true],
+  [["contracts/locks/barrier", "-t", "flags"], false],
   [["--project", "all"], true],
   [[], true],
 ])("the tests %j need the bundles: %s", (filters, wanted) => {
@@ -225,7 +225,7 @@ it.each([
 it.each([
   [["packages/"], false],
   [["./packages/raft/test/commit.test.ts:12", "--reporter=verbose"], false],
-  [["e2e/command."], false],
+  [["e2e/command/command."], false],
   [["packages/raft/", "browser/flags"], true],
   [["guide/production"], true],
   [["--exclude", "packages/raft/"], true],

@@ -75,12 +75,12 @@ jobs:
           gh release download --repo uNetworking/uWebSockets.js --archive tar.gz --output "$RUNNER_TEMP/uws.tgz"
           mkdir node_modules/uWebSockets.js
           tar -xzf "$RUNNER_TEMP/uws.tgz" --strip-components 1 -C node_modules/uWebSockets.js
-      - run: sudo env "PATH=$PATH" COPSE_TRANSPORT=uws npm test -- --no-skips contracts/listener protocol/http protocol/long-values protocol/timeouts protocol/znodes e2e/transport
+      - run: sudo env "PATH=$PATH" COPSE_TRANSPORT=uws npm test -- --no-skips contracts/ports/listener protocol/http protocol/long-values protocol/timeouts protocol/znodes e2e/setup/transport
       - name: The other tests that run over both transports
         run: |
           sudo apt-get update
           sudo env "PATH=$PATH" npm run test:full -- --no-skips protocol/forwarded protocol/ofrep protocol/security \
-            bad-input-uws strangers/connections strangers/memory operations/status e2e/shared-caches e2e/proxies
+            bad-input-uws strangers/connections strangers/memory operations/status e2e/http/shared-caches e2e/http/proxies
 
   mutants:
     name: mutants of ${{ matrix.package }}

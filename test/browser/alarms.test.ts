@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import type { Browser } from "playwright";
 import { afterAll, beforeAll, it } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";

@@ -1,4 +1,6 @@
 /** No view says "none" or "no" about what it may not see, or hasn't asked. */
+// @module-tag ci
+
 import { lock } from "@copse/recipes/lock";
 import { services } from "@copse/recipes/service";
 import type { Page } from "playwright";

@@ -1,4 +1,6 @@
 /** The inspector loads fast, keeps its layout, and is safe. */
+// @module-tag ci
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";

@@ -1,8 +1,9 @@
 /** What changed and when: the lines of the overview and of Changes. */
+// @module-tag ci
+
 import { lock } from "@copse/recipes/lock";
 import type { Page } from "playwright";
 import { beforeAll, expect, it } from "vitest";
-import { long } from "../support/sizes.ts";
 import { button, inspect, open, team, useTeamPage, visit } from "../support/team-page.ts";
 
 let page: Page;
@@ -71,7 +72,7 @@ it("lists a broken lock, but not its routine, and keeps the focus in the page", 
   expect(await row("/locks/routine").count()).toBe(0);
 });
 
-long("says that it knows only a part of a long txn without a history", async () => {
+it("says that it knows only a part of a long txn without a history", { tags: "full" }, async () => {
   await fill("/plain", 1_500);
   await page.goto(`${team.page}/#/changes`);
   await row("At least 1,000 created in /plain").waitFor();

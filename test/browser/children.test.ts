@@ -1,4 +1,6 @@
 /** The table of children: its order, and the deletion of a selection. */
+// @module-tag ci
+
 import { diagnose, gatherFacts } from "@copse/analysis/diagnosis";
 import { lock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";

@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { it } from "vitest";
 import { launch } from "../support/chromium.ts";
 import { expectCompressedPage } from "../support/counted-page.ts";

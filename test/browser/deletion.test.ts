@@ -1,10 +1,11 @@
 /** An editor deletes a znode or a selection, and undoes that. An admin deletes thousands. */
+// @module-tag ci
+
 import { lock } from "@copse/recipes/lock";
 import type { Page } from "playwright";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { openPage } from "../support/chromium.ts";
 import { Relay } from "../support/relay.ts";
-import { long } from "../support/sizes.ts";
 import { logIn } from "../support/team.ts";
 import { browser, button, inspect, open, team, useTeamPage, visit } from "../support/team-page.ts";
 
@@ -176,7 +177,9 @@ it("deletes a value that keeps changing, and a held lock, from their own pages",
   await see("Deleted /config/turns and 2 znodes");
 });
 
-long("tells an editor that a selection is over the hub's limit for a txn", async () => {
+it("tells an editor that a selection is over the hub's limit for a txn", {
+  tags: "full",
+}, async () => {
   await fill("/config/over/a", 5_000);
   await askAll("/config/over");
   await confirm("/config/over");
@@ -184,7 +187,7 @@ long("tells an editor that a selection is over the hub's limit for a txn", async
   await press("Cancel");
 });
 
-long("counts a subtree again that is too large to list", async () => {
+it("counts a subtree again that is too large to list", { tags: "full" }, async () => {
   await continueAsAdmin();
   await fill("/config/huge", 10_000);
   await askOwn("/config/huge");

@@ -1,4 +1,6 @@
 /** Incidents on three members from `copse init`, in the overview and in `copse status`. */
+// @module-tag ci
+
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

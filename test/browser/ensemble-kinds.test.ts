@@ -1,4 +1,6 @@
 /** The view *Ensemble* shows what runs: etcd, or edges. */
+// @module-tag ci
+
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";

@@ -1,4 +1,6 @@
 /** An admin's everyday tasks on a hub from `init`. */
+// @module-tag ci
+
 import { execFileSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { type Copse, connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** The inspector while members fail, behind the nginx file of `copse init`, with TLS. */
+// @module-tag ci
+
 import { join } from "node:path";
 import type { Copse } from "@copse/client";
 import type { Page } from "playwright";

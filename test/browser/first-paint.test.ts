@@ -1,4 +1,6 @@
 /** With `suspense`, a page shows its fallback and then the value, and never the default first. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { ReaderProvider, useNode } from "@copse/react";

@@ -1,4 +1,6 @@
 /** Merges, undo and unfinished drafts in the forms. */
+// @module-tag ci
+
 import { switchedOff } from "@copse/analysis/flag-switch";
 import type { Page } from "playwright";
 import { afterEach, beforeAll, expect, it } from "vitest";

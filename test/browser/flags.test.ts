@@ -1,4 +1,6 @@
 /** The inspector's forms for flags, and for values without a schema. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { flagValue } from "@copse/openfeature/values";

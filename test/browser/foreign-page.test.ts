@@ -1,4 +1,6 @@
 /** A page of an unlisted origin can't connect, and both sides report the reason. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch } from "../support/chromium.ts";

@@ -2,6 +2,8 @@
  * Types and clicks at random in generated forms. The stored value must differ from the old value
  * in exactly the places that the review lists, and as it lists them.
  */
+// @module-tag ci
+
 import * as fc from "fast-check";
 import type { Page } from "playwright";
 import { expect, it } from "vitest";

@@ -1,10 +1,11 @@
+// @module-tag ci
+
 import { type Copse, connect } from "@copse/client";
 import type { Browser, Locator, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { killAll } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 
 let browser: Browser;
 let ensemble: EnsembleProcesses;
@@ -99,29 +100,28 @@ it("with 28 versions, a difference opens in view, ages go on, and a double click
   await page.close();
 });
 
-long(
-  "undoes an older change alone, and asks again if a later one concerns the same key",
-  async () => {
-    await ann.create("/copse/history/late", "{}", { parents: true });
-    await ann.create("/late", '{"a":1,"b":1}');
-    for (const data of ['{"a":2,"b":1}', '{"a":2,"b":2}', '{"a":2,"b":3}'])
-      await ann.set("/late", data);
-    const { page } = await open("n/late?tab=history");
-    const dialog = await askUndo(change(page, /Version 1/));
-    await dialog.getByText("The later changes stay.").waitFor();
-    await dialog.getByRole("button", { name: "Undo the change" }).click();
-    await page.getByText("The change was undone.").waitFor();
-    expect((await ann.get("/late")).data).toBe('{"a":1,"b":3}');
-    await (await askUndo(change(page, /Version 2/))).getByText("can't be undone alone").waitFor();
-    expect(await dialog.getByRole("listitem").allInnerTexts()).toEqual(["a: 1 → 2", "b: 3 → 1"]);
-    // The dialog has not shown this change, so it must not overwrite it.
-    await ann.set("/late", '{"a":1,"b":4}');
-    await dialog.getByRole("button", { name: "Restore" }).click();
-    await dialog.getByText("Not undone: /late has changed since").waitFor();
-    expect((await ann.get("/late")).data).toBe('{"a":1,"b":4}');
-    await page.close();
-  },
-);
+it("undoes an older change alone, and asks again if a later one concerns the same key", {
+  tags: "full",
+}, async () => {
+  await ann.create("/copse/history/late", "{}", { parents: true });
+  await ann.create("/late", '{"a":1,"b":1}');
+  for (const data of ['{"a":2,"b":1}', '{"a":2,"b":2}', '{"a":2,"b":3}'])
+    await ann.set("/late", data);
+  const { page } = await open("n/late?tab=history");
+  const dialog = await askUndo(change(page, /Version 1/));
+  await dialog.getByText("The later changes stay.").waitFor();
+  await dialog.getByRole("button", { name: "Undo the change" }).click();
+  await page.getByText("The change was undone.").waitFor();
+  expect((await ann.get("/late")).data).toBe('{"a":1,"b":3}');
+  await (await askUndo(change(page, /Version 2/))).getByText("can't be undone alone").waitFor();
+  expect(await dialog.getByRole("listitem").allInnerTexts()).toEqual(["a: 1 → 2", "b: 3 → 1"]);
+  // The dialog has not shown this change, so it must not overwrite it.
+  await ann.set("/late", '{"a":1,"b":4}');
+  await dialog.getByRole("button", { name: "Restore" }).click();
+  await dialog.getByText("Not undone: /late has changed since").waitFor();
+  expect((await ann.get("/late")).data).toBe('{"a":1,"b":4}');
+  await page.close();
+});
 
 it("restores a deleted znode, and shows what else comes back", async () => {
   await ann.create("/copse/history/gone", "{}", { parents: true });

@@ -1,4 +1,6 @@
 /** Operators can read and change the tree in the inspector, with a real hub. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { formatSubtree } from "@copse/client/subtree-text";
@@ -491,7 +493,7 @@ describe("the connection", () => {
 });
 
 describe("turning a history on", () => {
-  it("works above another history and beside a schema", { tags: "slow" }, async () => {
+  it("works above another history and beside a schema", { tags: "ci" }, async () => {
     const client = await connect(hub.url);
     const schema = { "*": { type: "object" } };
     await client.create("/copse/history/upper/inner", "{}", { parents: true });
@@ -515,7 +517,7 @@ describe("turning a history on", () => {
 });
 
 describe("an import", () => {
-  it("refuses an ACL with a password of another cluster", { tags: "slow" }, async () => {
+  it("refuses an ACL with a password of another cluster", { tags: "ci" }, async () => {
     const client = await connect(hub.url);
     const acl = [{ scheme: "scrypt", id: `ann:${"A".repeat(43)}=`, perms: ["read"] }] as const;
     const znodes = [{ path: "secret", data: "x", kind: { acl } }];
@@ -541,7 +543,7 @@ describe("an import", () => {
 });
 
 describe("the dialog that deletes", () => {
-  it("still describes its own znode after Back", { tags: "slow" }, async () => {
+  it("still describes its own znode after Back", { tags: "ci" }, async () => {
     const client = await connect(hub.url);
     await client.create("/doomed/leaf", "of the leaf", { parents: true });
     const { page } = await open("/doomed/leaf");
@@ -562,7 +564,7 @@ describe("the dialog that deletes", () => {
 });
 
 describe("checking access", () => {
-  it("keeps the commas of a certificate's subject", { tags: "slow" }, async () => {
+  it("keeps the commas of a certificate's subject", { tags: "ci" }, async () => {
     const client = await connect(hub.url);
     const acl = [
       { scheme: "world", id: "anyone", perms: ["read"] },

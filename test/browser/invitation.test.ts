@@ -1,4 +1,6 @@
 /** A link logs a colleague in, a login may span tabs, and the page shows the hub's name. */
+// @module-tag ci
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeJwt } from "jose";

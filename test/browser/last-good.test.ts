@@ -1,4 +1,6 @@
 /** A page shows its last known values before it receives any data. */
+// @module-tag ci
+
 import { connect } from "@copse/client";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** Lists and forms show what is stored, and their buttons act on the row that the user chose. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";

@@ -2,6 +2,8 @@
  * Users can log in to the inspector in three ways, and see what they may do. The OpenID provider is
  * real.
  */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
 /** Without a proxy, the inspector outlives the member that has served it. */
+// @module-tag ci
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,6 @@
 /** A row that moves under a resting pointer or finger takes no click. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { type BundledPage, serveBundledPage } from "../support/bundled-page.ts";

@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { connect } from "@copse/client";
 import type { Browser } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** A page with OpenFeature's stock provider for OFREP. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { flagValue } from "@copse/openfeature/values";

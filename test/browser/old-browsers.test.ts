@@ -2,6 +2,8 @@
  * The code for pages uses only what the browsers of the guide have. The compiler finds each use of
  * the host's API, and MDN's data has its first versions.
  */
+// @module-tag ci
+
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative } from "node:path";

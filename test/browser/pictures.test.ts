@@ -2,6 +2,8 @@
  * Takes the pictures of the inspector and of the demo's wall for the README and the guide. Only
  * COPSE_PICTURES=1 replaces them. On Linux, first install the font Inter (Debian: fonts-inter).
  */
+// @module-tag ci
+
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
@@ -13,7 +15,6 @@ import { launch } from "../support/chromium.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { serveFolder } from "../support/module-page.ts";
 import { root } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 
 const folder =
   process.env["COPSE_PICTURES"] === "1"
@@ -75,9 +76,9 @@ it("show the history after the README's first commands", async () => {
   await photograph(page, "inspector", ["light", "dark"]);
 });
 
-const seldom = process.env["COPSE_PICTURES"] === "1" ? it : long;
+const seldom = { tags: process.env["COPSE_PICTURES"] === "1" ? "ci" : "full" };
 
-seldom("show flags and the review of a change", async () => {
+it("show flags and the review of a change", seldom, async () => {
   const search = { share: 25, on: true, off: false, description: "Search that tolerates typos" };
   const flags = { "new-checkout": false, "dark-mode": true, "new-search": search };
   await copse.create("/config/flags", JSON.stringify(flags));
@@ -91,7 +92,7 @@ seldom("show flags and the review of a change", async () => {
   await photograph(page, "flags", ["light", "dark"]);
 });
 
-seldom("show the wall of shops when two have rejected a canary", async () => {
+it("show the wall of shops when two have rejected a canary", seldom, async () => {
   const built = join(root, "apps/examples/dist/page");
   const served = await serveFolder(built, readFileSync(join(built, "wall.html"), "utf8"));
   const [path, data] = ["/config/shop", '{"locale":"de_DE","currency":"EUR"}'];

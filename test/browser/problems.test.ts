@@ -1,4 +1,5 @@
 /** How the inspector words problems, counts them in its header, and finds text. */
+// @module-tag ci
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";

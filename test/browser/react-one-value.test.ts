@@ -1,4 +1,6 @@
 /** Components that mount late have the page's value, also after a spinner. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { subscribers } from "@copse/client/subscribers";

@@ -1,4 +1,6 @@
 /** A provider has one user at a time, and says so if it has no URL. */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

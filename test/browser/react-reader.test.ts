@@ -1,4 +1,6 @@
 /** React with a reader: its provider, hydration, and stores that a component creates. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { ReaderProvider, useChildren, useCopse, useNode, usePresence } from "@copse/react";

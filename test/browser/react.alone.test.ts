@@ -1,4 +1,6 @@
 /** The React hooks work in strict mode and with server rendering. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { createElement } from "react";

@@ -1,4 +1,6 @@
 /** Pages in real browsers get their values, whatever the browser or a proxy forbids. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { connect } from "@copse/client";
@@ -12,7 +14,6 @@ import { HttpProxy } from "../support/http-proxy.ts";
 import { startHub } from "../support/hub.ts";
 import { killAll, root } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
-import { long } from "../support/sizes.ts";
 
 afterAll(killAll);
 
@@ -92,9 +93,13 @@ async function followsBehindProxies(browser: DrivenPage | null): Promise<void> {
 
 it("Chromium follows a value behind each proxy", async () =>
   followsBehindProxies(await chromium()));
-long("so does Firefox", async () => followsBehindProxies(await Firefox.start()));
-long("so does Firefox 100", async () => followsBehindProxies(await Firefox.start(true)));
-long("so does WebKit", async () => followsBehindProxies(await Firefox.startWebKit()));
+it("so does Firefox", { tags: "full" }, async () => followsBehindProxies(await Firefox.start()));
+it("so does Firefox 100", { tags: "full" }, async () =>
+  followsBehindProxies(await Firefox.start(true)),
+);
+it("so does WebKit", { tags: "full" }, async () =>
+  followsBehindProxies(await Firefox.startWebKit()),
+);
 
 async function survivesBadLines(browser: DrivenPage | null): Promise<void> {
   if (browser === null) return;
@@ -132,10 +137,10 @@ async function survivesBadLines(browser: DrivenPage | null): Promise<void> {
   }
 }
 
-long("Chromium finishes a slow download, and notices a lost line", async () =>
+it("Chromium finishes a slow download, and notices a lost line", { tags: "full" }, async () =>
   survivesBadLines(await chromium()),
 );
-long("Firefox finishes a slow download, and notices a lost line", async () =>
+it("Firefox finishes a slow download, and notices a lost line", { tags: "full" }, async () =>
   survivesBadLines(await Firefox.start()),
 );
 
@@ -152,7 +157,9 @@ async function usesPreload(browser: DrivenPage | null): Promise<void> {
 }
 
 it("[N13] a preloaded value is not requested again", async () => usesPreload(await chromium()));
-long("nor does Firefox request it again", async () => usesPreload(await Firefox.start()));
+it("nor does Firefox request it again", { tags: "full" }, async () =>
+  usesPreload(await Firefox.start()),
+);
 
 async function replaysNothing(
   browser: DrivenPage | null,
@@ -192,9 +199,11 @@ for (const [what, head] of [
   const title = `replays no earlier visit, ${what} a preload`;
   it(`[N17] Chromium ${title}, if a CDN raises max-age`, async () =>
     replaysNothing(await chromium(), raised, head));
-  long(`Chromium ${title}`, async () => replaysNothing(await chromium(), usual, head));
+  it(`Chromium ${title}`, { tags: "full" }, async () =>
+    replaysNothing(await chromium(), usual, head),
+  );
   for (const cacheControl of [raised, usual])
-    long(`Firefox ${title} (${cacheControl})`, async () =>
+    it(`Firefox ${title} (${cacheControl})`, { tags: "full" }, async () =>
       replaysNothing(await Firefox.start(), cacheControl, head),
     );
 }

@@ -1,4 +1,6 @@
 /** The inspector saves what the user meant, and its review says so. */
+// @module-tag ci
+
 import { defineFlags, flagValue } from "@copse/openfeature/values";
 import type { Page } from "playwright";
 import { afterEach, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** A team's data on a hub from `init`, as a reader, an editor and an admin use it. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { flagValue } from "@copse/openfeature/values";

@@ -1,4 +1,6 @@
 /** Pages take part in rollouts: alone, in tabs with one connection, over HTTP, and in React. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { subscribers } from "@copse/client/subscribers";
@@ -10,7 +12,7 @@ import { launch } from "../support/chromium.ts";
 import { HttpProxy } from "../support/http-proxy.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
-import { isFull, long } from "../support/sizes.ts";
+import { isFull } from "../support/sizes.ts";
 
 declare const seen: string[];
 declare const store: { reject(error: unknown): void };
@@ -152,7 +154,7 @@ describe.each(clients)("a page with a %s", (client) => {
     await shows(page, german);
   });
 
-  long("says goodbye when it is left", async () => {
+  it("says goodbye when it is left", { tags: "full" }, async () => {
     const page = await openTab(plain, `&${client}`);
     const result = tryOut("en-US", { holdMs: 2_000 });
     await shows(page, english);
@@ -167,7 +169,7 @@ describe.each(clients)("a page with a %s", (client) => {
     ["hangs in an endless loop", "for (;;);"],
     ["reloads on errors", 'onerror = () => location.reload(); setTimeout(() => { throw "no"; });'],
   ])
-    long(`that ${trouble} with the canary does not let it pass`, async () => {
+    it(`that ${trouble} with the canary does not let it pass`, { tags: "full" }, async () => {
       const page = await openTab(plain, `&${client}`);
       await page.addInitScript(`addEventListener("load", function look() {
         if (!window.store) return setTimeout(look);
@@ -182,7 +184,7 @@ describe.each(clients)("a page with a %s", (client) => {
       expect((await copse.get(path)).data).toBe(dataOf("de-DE"));
     });
 
-  long("is in the group of the other tabs of its profile", async () => {
+  it("is in the group of the other tabs of its profile", { tags: "full" }, async () => {
     const tabs = [
       await openTab(plain, `&${client}`),
       await openTab(plain, `&${client}`),
@@ -197,7 +199,7 @@ describe.each(clients)("a page with a %s", (client) => {
   });
 });
 
-long("a client takes part over HTTP where WebSockets are blocked", async () => {
+it("a client takes part over HTTP where WebSockets are blocked", { tags: "full" }, async () => {
   const proxy = Object.assign(new HttpProxy(hub.port), { upgrades: "refuse" });
   const page = await openTab(plain, `&proxy=ws://127.0.0.1:${await proxy.listen()}`);
   expect(await subscribers(copse, path)).toMatchObject({ total: 1, current: 1 });
@@ -238,7 +240,7 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
     await shows(tabs[1], german);
   });
 
-  long("lose only the first tab when it is closed", async () => {
+  it("lose only the first tab when it is closed", { tags: "full" }, async () => {
     const tabs = await openTabs();
     const result = tryOut("en-US");
     await counts().toMatchObject({ canary: { showing: 3 } });
@@ -248,7 +250,7 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
     await result;
   });
 
-  long("count as rejected while one of them rejects the value", async () => {
+  it("count as rejected while one of them rejects the value", { tags: "full" }, async () => {
     const tabs = await openTabs();
     await copse.set(path, dataOf("en-US"));
     for (const tab of tabs) await shows(tab, english);
@@ -295,7 +297,9 @@ describe.each(clients)("an error boundary that rejects, in strict mode, with a %
     expect([await failures(page), uncaught]).toEqual([1, []]);
   });
 
-  long("shows the initial value to a visitor who arrives while the value is bad", async () => {
+  it("shows the initial value to a visitor who arrives while the value is bad", {
+    tags: "full",
+  }, async () => {
     await copse.set(path, dataOf(broken));
     const page = await openTab(react, `&${client}`, english);
     await counts().toMatchObject({ total: 1, rejected: 1 });

@@ -1,4 +1,6 @@
 /** The inspector's search by keyboard, and what its views show when they find nothing. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import type { Browser, Page } from "playwright";

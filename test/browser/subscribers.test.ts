@@ -1,4 +1,6 @@
 /** The inspector shows who has a value, undoes a rejected one, and drives a rollout. */
+// @module-tag ci
+
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect, type NodeStore } from "@copse/client";

@@ -1,4 +1,5 @@
 /** Ten tabs of a page share one connection, also after the tab with the connection is closed. */
+// @module-tag ci
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

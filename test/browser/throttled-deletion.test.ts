@@ -1,4 +1,6 @@
 /** A deletion needs several requests for each znode, which may exceed the session's rate. */
+// @module-tag ci
+
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";

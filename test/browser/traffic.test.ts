@@ -1,4 +1,6 @@
 /** The inspector downloads what it shows. Its line has 8 Mbit/s. */
+// @module-tag ci
+
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, connect } from "@copse/client";

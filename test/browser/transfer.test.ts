@@ -1,4 +1,6 @@
 /** Import, Copy and Move, judged by the whole output of `copse export`. */
+// @module-tag ci
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";

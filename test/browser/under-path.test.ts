@@ -1,4 +1,6 @@
 /** A hub of `init` behind an app that removes /copse from each path, and passes no WebSockets. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { join } from "node:path";

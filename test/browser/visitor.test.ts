@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** The inspector's view of locks, work queues, cron jobs and owners, on a desktop and a phone. */
+// @module-tag ci
 
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";

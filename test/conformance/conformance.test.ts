@@ -3,6 +3,7 @@
  *
  * COPSE_SEED repeats a run. A failing script is shortened as far as possible.
  */
+// @module-tag ci
 
 import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

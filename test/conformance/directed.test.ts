@@ -2,6 +2,8 @@
  * ZooKeeper 3.8 and copse agree on deletions by time and rules of paths, and differ only as
  * documented.
  */
+// @module-tag ci
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { killAll, until } from "../support/processes.ts";
 import { CopseStore } from "./copse-store.ts";

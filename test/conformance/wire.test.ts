@@ -2,6 +2,7 @@
  * Random scripts of a ZooKeeper client get the same replies, errors, stats and events from
  * ZooKeeper 3.8 and copse.
  */
+// @module-tag ci
 
 import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -139,7 +139,7 @@ async function play(
 
 describe("exactly once", () => {
   it("applies each write once if the stream is cut at any point and resumed", {
-    tags: "slow",
+    tags: "ci",
     timeout: sized(180_000, 600_000),
   }, async () => {
     const runs = sized(8, 60);

@@ -1,4 +1,6 @@
 /** The guide's feature flags in React, in a real Chromium with a real hub. */
+// @module-tag ci
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** Both OpenFeature providers work in their SDKs, with a real server. */
+// @module-tag ci
+
 import { type Copse, connect, open } from "@copse/client";
 import { canaries } from "@copse/client/canary";
 import { CopseProvider } from "@copse/openfeature/server";

@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";

@@ -6,6 +6,8 @@
  * It is also the ordinary day: workers and readers run through these steps, further routines and
  * the runbooks. After each step, they must be unharmed, and `copse status` must exit with 0.
  */
+// @module-tag ci
+
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { Browser, Page } from "playwright";
@@ -16,7 +18,6 @@ import { flagsOf } from "../released/record/surface.ts";
 import { blocksOfPage, codeWith } from "../support/guide-code.ts";
 import { mayUse, mayUseAsRoot } from "../support/machine.ts";
 import { command, type Process, root, until } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 import { allowSharedCaches, configureCaches, DayReaders } from "./day-readers.ts";
 import { followRunbooks, runbookLines } from "./day-runbooks.ts";
 import { routines, withoutStep } from "./day-steps.ts";
@@ -295,7 +296,7 @@ describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 
   });
 
   for (const [at, routine] of routines.entries())
-    (at < 3 ? it : long)(routine, async () => {
+    it(routine, { tags: at < 3 ? "ci" : "full" }, async () => {
       await type(`(COPSE_TOKEN=$(copse token create ops --role admin --config $HUB); ${routine})`);
     });
 
@@ -308,7 +309,7 @@ describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 
     }
   });
 
-  long("every command of the runbooks works", async () => {
+  it("every command of the runbooks works", { tags: "full" }, async () => {
     mayUse("the runbooks", ["fuser", "psmisc"]);
     await followRunbooks({ project, start, type }, async () => {
       await workers!.expectUnharmed();
@@ -332,7 +333,9 @@ describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 
     expect(left).toEqual([]);
   });
 
-  long("a restore with stopped workers starts at once, and their tokens keep rising", async () => {
+  it("a restore with stopped workers starts at once, and their tokens keep rising", {
+    tags: "full",
+  }, async () => {
     await workers!.stop();
     await type("copse snapshot save last.snap --config $HUB");
     await Promise.all([first, ...members.values()].map((member) => stop(member)));

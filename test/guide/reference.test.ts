@@ -1,4 +1,6 @@
 /** The API reference shows the types that we ship, and a reader finds the functions first. */
+// @module-tag ci
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";

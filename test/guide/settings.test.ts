@@ -1,4 +1,6 @@
 /** The guide's generated pages, and the JSON Schema, match their definitions. */
+// @module-tag ci
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
 /** The guide's sign-out, on a hub from `copse init`. */
+// @module-tag ci
+
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

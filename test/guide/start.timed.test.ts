@@ -1,4 +1,6 @@
 /** Follows the four pages of *Start* to the letter, with their ports, names and addresses. */
+// @module-tag ci
+
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright";

@@ -1,4 +1,5 @@
 /** The worker of the guide survives a stop, a kill, a broken lead, bugs, and a missing hub. */
+// @module-tag ci
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +18,6 @@ import {
   serve,
   until,
 } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 
 const docs = join(root, "apps/docs");
 const leading = /leading with token (\d+)\n/;
@@ -89,7 +89,7 @@ it("X13: ends at SIGTERM while the hub is down, also if it was never reachable",
   expect(await Promise.all([leader.exited, waiting.exited])).toEqual([0, 0]);
 });
 
-long("leads again after the hub was away for longer than its session", async () => {
+it("leads again after the hub was away for longer than its session", { tags: "full" }, async () => {
   const worker = await startWorker();
   await worker.printed(leading);
   await hub.process.kill9();
@@ -115,7 +115,7 @@ it("ends its function when an outage has ended its session", async () => {
   expect(others).not.toMatch(/has not returned|\n +at /);
 });
 
-long("records a step of 30 s during which it got SIGTERM", async () => {
+it("records a step of 30 s during which it got SIGTERM", { tags: "full" }, async () => {
   const step = `await pause(500); process.kill(process.pid, "SIGTERM");
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 30_000);`;
   const worker = await startWorker(hub.url, step);
@@ -196,27 +196,26 @@ describe("with a function that", () => {
   });
 
   for (const isBroken of [false, true])
-    long(
-      `hangs${isBroken ? " after a broken lead" : ""}, SIGTERM ends it after stopMs`,
-      async () => {
-        const hung = await startWorker(hub.url, hangs);
-        await hung.printed(/begun/);
-        const next = await startWorker(hub.url, traced("$&"));
-        if (isBroken) {
-          await breakLead(await operator());
-          await next.printed(/begun/);
-        }
-        await stop(hung);
-        expect(hung.err).toContain("has not returned after 30000 ms");
+    it(`hangs${isBroken ? " after a broken lead" : ""}, SIGTERM ends it after stopMs`, {
+      tags: "full",
+    }, async () => {
+      const hung = await startWorker(hub.url, hangs);
+      await hung.printed(/begun/);
+      const next = await startWorker(hub.url, traced("$&"));
+      if (isBroken) {
+        await breakLead(await operator());
         await next.printed(/begun/);
-        await stop(next);
-        // X6 excepts a broken lead: the successor may hear of it first.
-        if (!isBroken) expectOneAtATime(hung, next);
-      },
-    );
+      }
+      await stop(hung);
+      expect(hung.err).toContain("has not returned after 30000 ms");
+      await next.printed(/begun/);
+      await stop(next);
+      // X6 excepts a broken lead: the successor may hear of it first.
+      if (!isBroken) expectOneAtATime(hung, next);
+    });
 });
 
-long("X13: ends at SIGTERM while the hub is frozen", async () => {
+it("X13: ends at SIGTERM while the hub is frozen", { tags: "full" }, async () => {
   const worker = await startWorker();
   await worker.printed(leading);
   hub.process.child.kill("SIGSTOP");

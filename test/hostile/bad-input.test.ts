@@ -2,8 +2,10 @@
  * Each kind of bad input gets its error, and other clients notice nothing.
  *
  * Elsewhere: clients that never read (test/protocol/subscriptions, U6), strangers on the peer port
- * (test/e2e/ensemble), damaged files (packages/log), random frames (fuzz.timed.test.ts).
+ * (test/e2e/ensemble/ensemble), damaged files (packages/log), random frames (fuzz.timed.test.ts).
  */
+// @module-tag ci
+
 import { defaultLimits } from "@copse/protocol";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";

@@ -2,6 +2,7 @@
  * A member with random damage in its files refuses to start and names the file, or begins with the
  * data before the damage. It never serves wrong data.
  */
+// @module-tag ci
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 /** A client treats a server that is not copse as an endpoint that failed. */
+// @module-tag ci
 
 import { type Copse, connect, isCopseError } from "@copse/client";
 import { Prng } from "@copse/testing/simulation";

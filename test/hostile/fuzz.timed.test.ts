@@ -1,4 +1,5 @@
 /** Random frames neither stop a hub nor slow down its other clients. */
+// @module-tag ci
 
 import { afterEach, describe, expect, it } from "vitest";
 import { killAll } from "../support/processes.ts";

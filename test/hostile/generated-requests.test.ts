@@ -2,6 +2,8 @@
  * Generated schemas and values, and every op with the rights of a stranger, each get an answer from
  * a real hub, while another client is served.
  */
+// @module-tag ci
+
 import { ops } from "@copse/protocol";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -23,7 +23,8 @@ export function newSuite() {
   };
   /** @type {(name: string, first: Body | { tags?: string }, second?: Body) => void} */
   const it = (name, first, second) => {
-    const body = typeof first === "function" ? first : first.tags === "slow" ? undefined : second;
+    const body =
+      typeof first === "function" ? first : first.tags !== undefined ? undefined : second;
     if (body === undefined) return;
     tests.push({ name: `${[...path, name].join(" ")}`, run: () => body({ skip }) });
   };

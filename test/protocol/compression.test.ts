@@ -190,7 +190,7 @@ describe("[C19] a long value", () => {
   });
 
   it("reaches more pages than one turn resumes, and a plain client among them", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     await writer.ask({ op: "create", path: "/many" });
     const pages = await Promise.all(

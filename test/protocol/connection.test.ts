@@ -178,7 +178,7 @@ describe("limits", () => {
     await client.cut();
   });
 
-  it("[C11] a reply over 16 MiB is TOO_LARGE, and pages fit", { tags: "slow" }, async () => {
+  it("[C11] a reply over 16 MiB is TOO_LARGE, and pages fit", { tags: "ci" }, async () => {
     const client = await RawClient.connect(hub.url);
     await client.ask({ op: "create", path: "/big" });
     for (let at = 0; at < 20; at++)

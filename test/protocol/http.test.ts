@@ -190,7 +190,7 @@ describe("[C15] is not closed as too slow", () => {
   });
   afterAll(() => hub.destroy());
 
-  it("[H3] a client that reads its stream", { tags: "slow" }, async () => {
+  it("[H3] a client that reads its stream", { tags: "ci" }, async () => {
     const url = `${hub.page}/v1/http`;
     const { connection } = (await (await fetch(url, { method: "POST" })).json()) as Headers;
     const headers = { "Copse-Connection": connection! };
@@ -201,7 +201,7 @@ describe("[C15] is not closed as too slow", () => {
     await fetch(url, { method: "DELETE", headers });
   });
 
-  it("[N2] a request that waits for a change", { tags: "slow" }, async () => {
+  it("[N2] a request that waits for a change", { tags: "ci" }, async () => {
     const url = `${hub.page}/v1/znodes/awaited`;
     await fetch(url, { method: "PUT", body: "same" });
     const begun = performance.now();

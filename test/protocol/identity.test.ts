@@ -171,7 +171,7 @@ describe("a token", () => {
   });
 
   test("[A16] gets the same answer if its auth is repeated after its end; another token under the same id is another request", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const ada = await withToken(hub, await issuer.token());
     const credential = await issuer.token({ expiresIn: 4 });
@@ -344,7 +344,7 @@ describe("a connection without credentials", () => {
 
 describe("the end of an identity", () => {
   test("[A14] [P6] is announced, and removes its rights: from the state of a session, or at once without one", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const hub = await startHub({
       identityFile: identityFile({ anonymous: "session", admins: ["claim acme:role=operator"] }),
@@ -427,7 +427,7 @@ describe("the end of an identity", () => {
   });
 
   test("[A13] [A14] closes with 4401 if the policy demands an identity", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const hub = await startHub({ identityFile: identityFile({ anonymous: "deny" }) });
     const ada = await withToken(hub, await issuer.token({ expiresIn: 4 }));

@@ -70,7 +70,7 @@ it("a take creates the queue's folders, with its ACL", async () => {
 
 it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
   "[L16] failed jobs stop their own queue before the creator's locks and other queues: %o",
-  { tags: "slow" },
+  { tags: "ci" },
   async (budget) => {
     const [, copse] = await clientsOf({ classes: { anonymous: budget, admin: budget } });
     const jobs = workQueue(copse, "/q");

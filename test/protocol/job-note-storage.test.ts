@@ -149,7 +149,7 @@ it("[L19] a note is stored under the czxid and the path of its job", async () =>
   expect(JSON.parse(note!.value!.json)).toBe('{"crashes":1}');
 });
 
-it("[L19] notes don't push other changes out of the recent ones", { tags: "slow" }, async () => {
+it("[L19] notes don't push other changes out of the recent ones", { tags: "ci" }, async () => {
   const { copse, owner } = await runningQueue();
   await copse.create("/setting", "1");
   await owner.ask({ op: "putJob", path: "/r", data: "x" });

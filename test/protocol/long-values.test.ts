@@ -113,7 +113,7 @@ it.each(transports)(
 );
 
 it("long values are the same on all members, for subscribers and after a restart", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const flags = EnsembleProcesses.config({ snapshotLogBytes: 900_000 });
   const ensemble = await EnsembleProcesses.start(3, { flags });

@@ -289,7 +289,7 @@ describe("reading many", () => {
   });
 
   it("[O14] thousands are read from one state during writes, and their events come later", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const count = 8_000;
     const paths = Array.from({ length: count }, (_, at) => `${top}/${at}`);

@@ -1,4 +1,4 @@
-/** SPEC.md, part L, on the wire. `contracts/lock-per-key` and `contracts/jobs` have the rest. */
+/** SPEC.md, part L, on the wire. `contracts/locks` and `contracts/jobs` have the rest. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
@@ -197,7 +197,7 @@ describe("waiters", () => {
   });
 
   it("[L23] skips only a place whose client has said that it will queue again", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const gone = await RawClient.connect(hub.url);
     const request = { op: "acquire", path: "/skips/lock-" };

@@ -183,7 +183,7 @@ it("knows each limit", () => {
 
 it.each(Object.entries(limits))(
   "[I9] shows %s",
-  { tags: "slow" },
+  { tags: "ci" },
   async (setting, [value, visit, wanted]) => {
     const [group, name] = setting.split(".") as [string, string];
     const own = {

@@ -106,7 +106,7 @@ it("an undo at a hidden path is refused before it is proposed", async () => {
 });
 
 it("schema get does not deny a schema in a policy that it can't read", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const { url, operator } = await tenancy();
   const said = async () => (await copse(url, "schema", "get", "/own")).err;

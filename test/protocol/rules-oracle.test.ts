@@ -236,7 +236,7 @@ afterAll(async () => {
   await issuer.stop();
 });
 
-test(`${operations} operations (seed ${seed})`, { tags: "slow" }, async () => {
+test(`${operations} operations (seed ${seed})`, { tags: "ci" }, async () => {
   const boss = await comes("boss", { roles: ["operator"] });
   rules = anyRules();
   await boss.client.ask({

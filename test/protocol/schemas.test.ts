@@ -194,7 +194,7 @@ describe("the schemas of a policy", () => {
   });
 
   test("[V24] refuse a value past the limit of work, serve others meanwhile, and keep the order", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const anyOf = Array.from({ length: 400 }, (_, at) => ({ const: at }));
     const path = await bound({ ".": { contains: { anyOf } } });

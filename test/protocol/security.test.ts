@@ -238,7 +238,7 @@ describe("new connections", () => {
     },
   );
 
-  it("[A4] can be 2 000 at once from one address", { tags: "slow" }, async () => {
+  it("[A4] can be 2 000 at once from one address", { tags: "ci" }, async () => {
     const hub = await start({});
     const clients = await Promise.all(Array.from({ length: 2_000 }, () => RawClient.open(hub.url)));
     expect(clients).toHaveLength(2_000);

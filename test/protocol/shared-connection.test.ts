@@ -63,7 +63,7 @@ interface Following {
 }
 
 it("clients see the same, while others come and go, the relay changes, and the tree is written", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const hub = await startHub();
   const writer = await connect(hub.url);

@@ -83,7 +83,7 @@ it.each([
 });
 
 it("[S18] [S9] also on a hub for development, after a block has cost the connection", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const hub = await startHub({ lostSessionMs: 750 });
   onTestFinished(() => hub.destroy());
@@ -104,7 +104,7 @@ it("[S18] for five minutes again when the renewed token expires", async () => {
   expect(await ping()).toBe(1000);
 });
 
-it("[S18] not again when a retired token expires", { tags: "slow" }, async () => {
+it("[S18] not again when a retired token expires", { tags: "ci" }, async () => {
   const { retired, expired, ping } = await withWorker();
   await retired();
   await expired();
@@ -112,7 +112,7 @@ it("[S18] not again when a retired token expires", { tags: "slow" }, async () =>
 });
 
 it("[C15] [S18] they keep their session's silent connection open, unless the secret is wrong", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const hub = await startHub({ silenceMs: 2_000 });
   onTestFinished(() => hub.destroy());
@@ -133,7 +133,7 @@ it("[C15] [S18] they keep their session's silent connection open, unless the sec
 });
 
 it("[C15] [L23] they keep a waiter's connection only if it also holds a lock", {
-  tags: "slow",
+  tags: "ci",
   timeout: 20_000,
 }, async () => {
   const hub = await startHub({ silenceMs: 2_000 });

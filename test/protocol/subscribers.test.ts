@@ -64,7 +64,7 @@ afterEach(async () => {
 });
 
 describe("subscribers", () => {
-  test("[Y1] [Y2] [Y3] each is in exactly one count", { tags: "slow" }, async () => {
+  test("[Y1] [Y2] [Y3] each is in exactly one count", { tags: "ci" }, async () => {
     const { mzxid } = await admin.set(path, "2");
     const store = admin.store(path);
     store.subscribe(() => {});

@@ -260,7 +260,7 @@ describe("the state and its changes", () => {
 
 describe("large states and slow readers", () => {
   it("[U4] a large state comes in pieces with one zxid, writes and reads continue, and no change is lost", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const count = 12_000;
     const nameOf = (at: number): string => `${top}/n${String(at).padStart(5, "0")}`;
@@ -312,7 +312,7 @@ describe("large states and slow readers", () => {
   });
 
   it("[U4] a reader without a session gets a large state once, although a znode is hidden", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const member = new RecordedMember();
     for (let ticks = 1; ticks < 30; ticks++) await member.give(ticks * 100, { kind: "tick" });
@@ -338,7 +338,7 @@ describe("large states and slow readers", () => {
   });
 
   it("[U6] a client that does not read is reset, others stay fast, and its state is right in the end", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const { sub } = await reader.ask({ op: "subscribe", path: top, scope: "tree" });
     const quick = await RawClient.connect(hub.url);
@@ -367,7 +367,7 @@ describe("large states and slow readers", () => {
     await quick.cut();
   });
 
-  it("[U6] a ping after dropped changes does not hide the loss", { tags: "slow" }, async () => {
+  it("[U6] a ping after dropped changes does not hide the loss", { tags: "ci" }, async () => {
     const { sub } = await reader.ask({ op: "subscribe", path: top, scope: "node" });
     reader.socket.pause();
     for (let at = 0; at < 30; at++)
@@ -387,7 +387,7 @@ describe("large states and slow readers", () => {
   });
 
   it("a client that reads nothing but sends requests has a limited backlog", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     await writer.ask({ op: "set", path: top, data: "x".repeat(1_000_000) });
     // It sends no ping, so its session has to last until it has read 120 MB.
@@ -496,7 +496,7 @@ describe("since", () => {
 
 describe("visibility", () => {
   it("[U10] sends long text as differences, if the client wants them", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const wanting = await RawClient.connect(hub.url, { deltas: true });
     const live = await connect(hub.url);
@@ -789,7 +789,7 @@ it.each([
   { states: 8, units: 21_000, writes: 400, resets: 8 },
 ])(
   "[U6] $states long states arrive under heavy writes",
-  { tags: "slow" },
+  { tags: "ci" },
   async ({ states, units, writes, resets }) => {
     const member = await withLargeFolder();
     member.member.submit(subscribing(states));

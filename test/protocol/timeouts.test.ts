@@ -23,7 +23,7 @@ function slowPut(url: string, ms: number): Promise<number | undefined> {
   });
 }
 
-describe.concurrent.each(transports)("by %s", { tags: "slow" }, (transport) => {
+describe.concurrent.each(transports)("by %s", { tags: "ci" }, (transport) => {
   let hub: Hub;
   beforeAll(async () => {
     hub = await startHub({ uws: transport === "uws" ? await nativeUws() : null });

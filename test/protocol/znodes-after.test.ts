@@ -120,7 +120,7 @@ describe.each(transports)("by %s", (transport) => {
 
   it.each(["/a", "/a?after="])(
     "[N11] %s is kept for 500 pages, until data or rights change",
-    { tags: "slow" },
+    { tags: "ci" },
     async (path) => {
       const { admin, get } = await start({ handshakes: { perSecond: 1, burst: 20 } });
       for (let page = 0; page < 500; page++)
@@ -142,7 +142,7 @@ describe.each(transports)("by %s", (transport) => {
     },
   );
 
-  it("[N11] kept answers go on after 64 MiB have been sent", { tags: "slow" }, async () => {
+  it("[N11] kept answers go on after 64 MiB have been sent", { tags: "ci" }, async () => {
     const { admin, get } = await start({ handshakes: { perSecond: 0.01, burst: 6 } });
     await admin.set("/a", "x".repeat(1_000_000));
     for (let page = 0; page < 80; page++) {
@@ -152,7 +152,7 @@ describe.each(transports)("by %s", (transport) => {
   });
 
   it("[N11] an office of 500 pages gets all its answers at one time", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const { get } = await start();
     await get("/a");

@@ -235,7 +235,7 @@ describe.each(transports)("/v1/znodes by %s", (transport) => {
   });
 
   it("[N3] sends the present value after a restore from an older backup or copy", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const data = temporaryFolder("before");
     const [copy, restored] = [temporaryFolder("copy"), `${temporaryFolder("restored")}/data`];

@@ -89,7 +89,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
     expect(await again()).toContain("data: two");
   });
 
-  it("[N2] [N3] sends every change in order while it is written", { tags: "slow" }, async () => {
+  it("[N2] [N3] sends every change in order while it is written", { tags: "ci" }, async () => {
     let isWriting = true;
     const writer = await connect(hub.url);
     await writer.create("/busy", "0");
@@ -116,7 +116,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
     await writer.close();
   });
 
-  it("[N4] accepts several first writes at once", { tags: "slow" }, async () => {
+  it("[N4] accepts several first writes at once", { tags: "ci" }, async () => {
     for (let at = 0; at < 20; at++) {
       const writes = Array.from({ length: 8 }, (_, by) => put(`/first/${at}`, `${by}`));
       const statuses = (await Promise.all(writes)).map(({ status }) => status);
@@ -179,7 +179,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
     expect(Object.keys(paths["/v1/znodes/{path}"])).toEqual(["parameters", "get", "put", "delete"]);
   });
 
-  it("the commands of the guide work, block by block", { tags: "slow" }, async () => {
+  it("the commands of the guide work, block by block", { tags: "ci" }, async () => {
     mayUse("the commands of the HTTP guide", ["curl", "curl"]);
     const page = readFileSync(`${root}/apps/docs/http.md`, "utf8");
     const blocks = [...page.matchAll(/^```text\n([\s\S]*?)^```/gm)].map(([, block]) => block!);

@@ -1,4 +1,6 @@
 /** Spin visits every state of the model of early commit, and finds each planted bug. */
+// @module-tag ci
+
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";

@@ -22,7 +22,7 @@ describe.each(releases().filter((commit) => existsSync(join(records, commit, nam
     restoreFiles(top, files);
 
     it("applied.json keeps an unchanged file from overwriting a change by hand", {
-      tags: "slow",
+      tags: "ci",
     }, async () => {
       const hub = await startHub({ data: join(top, "data"), apply: join(top, "config") });
       onTestFinished(() => hub.close());
@@ -42,7 +42,7 @@ describe.each(releases().filter((commit) => existsSync(join(records, commit, nam
   },
 );
 
-it("the next record has a file cache", { tags: "slow" }, async () => {
+it("the next record has a file cache", { tags: "ci" }, async () => {
   const { files } = await appSamplesOf(root);
   expect(Object.keys(files).filter((file) => file.startsWith("cache"))).toHaveLength(2);
 });

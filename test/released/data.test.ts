@@ -9,7 +9,6 @@ import { defaultLimits } from "@copse/server";
 import { expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
-import { beforeRelease } from "../support/sizes.ts";
 
 const deep = `/deep${"/x".repeat(300)}`;
 
@@ -41,24 +40,23 @@ it("[C12] [S11] paths with more than 256 segments remain, and their creation can
   await hub.destroy();
 });
 
-beforeRelease(
-  "[C18] lists of children that exceed one reply are complete, with and without stats",
-  async () => {
-    const hub = await startHub();
-    const copse = await connect(hub.url);
-    await copse.create("/w");
-    for (let at = 0; at < 102_000; at += 6_000)
-      await copse.multi(
-        Array.from({ length: 6_000 }, (_, n) => ({ op: "create" as const, path: `/w/n${at + n}` })),
-      );
-    const names = await copse.children("/w");
-    expect([names.children.length, names.more]).toEqual([102_000, false]);
-    expect(new Set(names.children).size).toBe(102_000);
-    const stats = await copse.childrenWithStats("/w");
-    expect([stats.children.length, stats.more]).toEqual([102_000, false]);
-    const page = await copse.childrenWithStats("/w", { limit: 5_000 });
-    expect([page.children.length, page.more]).toEqual([5_000, true]);
-    await copse.close();
-    await hub.destroy();
-  },
-);
+it("[C18] lists of children that exceed one reply are complete, with and without stats", {
+  tags: "full",
+}, async () => {
+  const hub = await startHub();
+  const copse = await connect(hub.url);
+  await copse.create("/w");
+  for (let at = 0; at < 102_000; at += 6_000)
+    await copse.multi(
+      Array.from({ length: 6_000 }, (_, n) => ({ op: "create" as const, path: `/w/n${at + n}` })),
+    );
+  const names = await copse.children("/w");
+  expect([names.children.length, names.more]).toEqual([102_000, false]);
+  expect(new Set(names.children).size).toBe(102_000);
+  const stats = await copse.childrenWithStats("/w");
+  expect([stats.children.length, stats.more]).toEqual([102_000, false]);
+  const page = await copse.childrenWithStats("/w", { limit: 5_000 });
+  expect([page.children.length, page.more]).toEqual([5_000, true]);
+  await copse.close();
+  await hub.destroy();
+});

@@ -41,7 +41,7 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
   }),
 );
 
-it("the samples for the next record open whole too", { tags: "slow" }, async () => {
+it("the samples for the next record open whole too", { tags: "ci" }, async () => {
   const samples = await storeSamples(command, root);
   expect(samples.features).toContain("undo");
   expect(Object.keys(samples.files)).toContain("acknowledged.json");

@@ -8,7 +8,7 @@ import { command, freePort, killAll, Process, until } from "../support/processes
 afterEach(killAll);
 
 it("members name the file that they must share, in the log, on the page and in /readyz, while there is a quorum", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const folder = temporaryFolder("secrets");
   const ports = await Promise.all([1, 2, 3].map(async () => [await freePort(), await freePort()]));

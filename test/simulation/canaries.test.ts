@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { sized } from "../support/sizes.ts";
 import { runCanaries } from "./canaries.ts";

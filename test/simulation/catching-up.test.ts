@@ -1,4 +1,6 @@
 /** A member or edge that was away finds back to the others. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { TimedHub } from "../support/timed-hub.ts";
 

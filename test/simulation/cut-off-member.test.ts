@@ -1,4 +1,6 @@
 /** A member that is cut off does not use up the time that a client has to resume its session. */
+// @module-tag ci
+
 import { Copse } from "@copse/client";
 import { noFaults, SimulatedEnsemble, World } from "@copse/testing/simulation";
 import { expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** `mutations/reads.js` has the bugs that these seeds catch. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { sized } from "../support/sizes.ts";
 import { runDeposedLeader } from "./deposed-leader.ts";

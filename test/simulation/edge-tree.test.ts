@@ -2,6 +2,7 @@
  * A change reaches very many browsers through levels of edges, with the numbers of messages of the
  * capacity page. `COPSE_SCALE=20` makes it a million browsers in `test:full`.
  */
+// @module-tag ci
 
 import type { ClientPorts, SocketEvents } from "@copse/client";
 import {

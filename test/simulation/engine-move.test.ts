@@ -1,4 +1,6 @@
 /** Only a member knows whether all members can move to another engine. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { TimedHub } from "../support/timed-hub.ts";
 

@@ -1,4 +1,6 @@
 /** A change causes the numbers of messages of the capacity page. */
+// @module-tag ci
+
 import type { Copse, Observer } from "@copse/client";
 import { TestEnsemble } from "@copse/testing";
 import type { EnsembleWatcher } from "@copse/testing/simulation";

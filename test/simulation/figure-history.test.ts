@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { TestEnsemble } from "@copse/testing";
 import { expect, it } from "vitest";
 

@@ -1,4 +1,5 @@
 /** [V11] Forgotten data are on no disk after the second snapshot of each member. */
+// @module-tag ci
 
 import { Copse } from "@copse/client";
 import { forget } from "@copse/client/history";

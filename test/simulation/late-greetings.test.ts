@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { runLateGreetings } from "./late-greetings.ts";
 

@@ -1,4 +1,6 @@
 /** The client meets slow links and faults at least as well as the client of the last release. */
+// @module-tag ci
+
 import { describe, expect, it } from "vitest";
 import { hasCommit } from "../support/missing.ts";
 import { previousCommit } from "../support/older-build.ts";

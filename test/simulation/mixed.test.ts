@@ -1,4 +1,6 @@
 /** Upgrades and downgrades during faults and changes of members. */
+// @module-tag ci
+
 import { rmSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { bundle } from "../support/bundle.js";

@@ -1,4 +1,6 @@
 /** Readers on both transports, with the server's own GET path, under the simulator's faults. */
+// @module-tag ci
+
 import { Copse, isCopseError } from "@copse/client";
 import { canaries } from "@copse/client/canary";
 import { openReader } from "@copse/client/reader";

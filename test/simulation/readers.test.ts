@@ -1,4 +1,6 @@
 /** The messages that a page without a session needs: to begin, to stay, and to come back. */
+// @module-tag ci
+
 import { TestEnsemble, type TestEnsembleOptions } from "@copse/testing";
 import { afterEach, describe, expect, it } from "vitest";
 

@@ -2,6 +2,7 @@
  * The recipes keep their promises under faults. `pnpm simulate --recipes --seeds N` runs other
  * seeds.
  */
+// @module-tag ci
 
 import { beforeAll, describe, expect, it } from "vitest";
 import { hasCommit } from "../support/missing.ts";

@@ -1,4 +1,6 @@
 /** A failure can be examined because its seed repeats it. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { runSeed } from "./run.ts";
 

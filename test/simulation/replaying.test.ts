@@ -1,4 +1,6 @@
 /** A member that has just started updates its member table before it accepts peers. */
+// @module-tag ci
+
 import { TestEnsemble } from "@copse/testing";
 import { expect, it } from "vitest";
 

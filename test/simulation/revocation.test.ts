@@ -1,6 +1,7 @@
 /**
  * After a revocation, clients receive nothing that only the revoked identity may read.
  */
+// @module-tag ci
 
 import type { Copse, Credential } from "@copse/client";
 import { TestEnsemble } from "@copse/testing";

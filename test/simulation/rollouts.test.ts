@@ -1,4 +1,6 @@
 /** Rollouts with real members, clients and the real driver, on simulated time. */
+// @module-tag ci
+
 import { type Copse, defineNode, type NodeStore } from "@copse/client";
 import { bucketOf, type CanaryOptions, canaries } from "@copse/client/canary";
 import type { CopseReader } from "@copse/client/reader";

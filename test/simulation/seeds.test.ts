@@ -1,4 +1,6 @@
 /** Nine fixed seeds, which cover all special situations. `seeds.timed.test.ts` runs more. */
+// @module-tag ci
+
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { bundle } from "../support/bundle.js";

@@ -2,6 +2,8 @@
  * Simulated ensembles keep every invariant, for as many seeds as fit into the time. It has the
  * machine to itself, with one process for each core. `pnpm simulate` runs other seeds.
  */
+// @module-tag ci
+
 import { rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { expect, it, onTestFinished } from "vitest";

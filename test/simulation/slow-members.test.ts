@@ -1,4 +1,6 @@
 /** A member with slow links or a hanging disk does not slow the hub, and equal members stay put. */
+// @module-tag ci
+
 import type { Copse } from "@copse/client";
 import type { SimulatedMember } from "@copse/testing/simulation";
 import { describe, expect, it } from "vitest";

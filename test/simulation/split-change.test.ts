@@ -1,4 +1,6 @@
 /** A change of two voters survives a partition between the former and the new majority. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { runSplitChange } from "./split-change.ts";
 

@@ -2,7 +2,7 @@
  * Runs the built command in the test's process, which costs a twelfth of a process of its own.
  *
  * Invariants: one command runs at a time, because output and exit code belong to the process; and
- * afterwards the process is as before. `e2e/command-processes.test.ts` compares both ways.
+ * afterwards the process is as before. `e2e/command/command-processes.test.ts` compares both ways.
  */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -7,6 +7,7 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { basename, relative } from "node:path";
 import type { SerializedError, UserConsoleLog } from "vitest";
 import type { Reporter, TestCase, TestModule, TestSpecification, Vitest } from "vitest/node";
+import { type Tier, tierOf } from "../../scripts/tiers.js";
 
 const outputCharactersMax = 4_000;
 const recordedCharactersMax = 1_000;
@@ -40,15 +41,9 @@ function noteOf(test: TestCase): string | undefined {
   return result.state === "skipped" ? result.note : needIn(result.errors);
 }
 
-/** `tiers.ts` skips the other tests of a divided file, and the other tier counts them. */
-function isOfThisTier({ project, module, tags }: TestCase): boolean {
-  const divided: string[] = JSON.parse(project.config.env["COPSE_TEST_DIVIDED"] ?? "[]");
-  const wantsSlow = process.env["COPSE_TEST_TIER"] === "rest";
-  return !divided.includes(module.relativeModuleId) || tags.includes("slow") === wantsSlow;
-}
-
 export class Progress implements Reporter {
   readonly #isBrief: boolean;
+  readonly #tiers: readonly Tier[];
   readonly #startedAt = Date.now();
   readonly #failed: string[] = [];
   /** The number of tests for each reason. */
@@ -65,7 +60,8 @@ export class Progress implements Reporter {
   #timer: NodeJS.Timeout | undefined;
 
   /** @param isBrief true if no other reporter prints */
-  constructor(isBrief: boolean) {
+  constructor(isBrief: boolean, tiers: readonly Tier[]) {
+    this.#tiers = tiers;
     this.#isBrief = isBrief;
   }
 
@@ -119,7 +115,10 @@ export class Progress implements Reporter {
     this.#filesDone++;
     const name = file.relativeModuleId;
     this.#running.delete(name);
-    const tests = [...file.children.allTests()].filter(isOfThisTier);
+    // Vitest reports the tests of other tiers as skipped.
+    const tests = [...file.children.allTests()].filter(({ tags }) =>
+      this.#tiers.includes(tierOf(tags)),
+    );
     const errors = [file, ...file.children.allSuites()].flatMap((suite) => suite.errors());
     const need = needIn(errors);
     if (need === undefined && errors.length > 0) {

@@ -1,4 +1,5 @@
 /** Programs for ZooKeeper work on a hub of copse. */
+// @module-tag ci
 
 import { readFileSync } from "node:fs";
 import { connect } from "@copse/client";
@@ -18,7 +19,7 @@ import {
   serve,
   until,
 } from "../support/processes.ts";
-import { isFull, long } from "../support/sizes.ts";
+import { isFull } from "../support/sizes.ts";
 import { hasCurator, runJava } from "./java.ts";
 
 afterEach(killAll);
@@ -38,7 +39,7 @@ const python = ["/usr/lib/python3/dist-packages/kazoo/client.py"];
 
 const hasKazoo = mayInstall("kazoo", python, "python3-kazoo");
 /** Only `test:full` starts Java. */
-const withJava = isFull ? it.runIf(hasKazoo && hasCurator()) : long;
+const withJava = it.runIf(isFull && hasKazoo && hasCurator());
 
 const runPython = (script: string, ...args: string[]): Process =>
   new Process("/usr/bin/python3", [`${import.meta.dirname}/${script}`, ...args]);
@@ -138,7 +139,7 @@ describe("on a hub", () => {
     expect((await run.printed(/tried (\w+)\n/))[1]).toBe("True");
   });
 
-  withJava("[L24] Curator's locks never hold beside copse's", async () => {
+  withJava("[L24] Curator's locks never hold beside copse's", { tags: "full" }, async () => {
     const beside = (kind: string) =>
       besideCopse((at) => runJava(`${import.meta.dirname}/OtherNames.java`, at, kind));
     expect(await beside("mutex")).toEqual(["False", null]);
@@ -146,41 +147,49 @@ describe("on a hub", () => {
     expect(await beside("semaphore")).toEqual(["refused", "BAD_ARGUMENTS"]);
   });
 
-  withJava("Curator works with its recipes", async () => {
+  withJava("Curator works with its recipes", { tags: "full" }, async () => {
     const hub = await serveZookeeper();
     const run = runJava(`${import.meta.dirname}/Recipes.java`, hub.zookeeper);
     expect([await run.exited, run.err]).toEqual([0, ""]);
     expect(run.out.match(/^works: /gm)).toHaveLength(10);
   });
 
-  withJava("[Z13] a cache of Curator continues beside names with an emoji", async () => {
-    const hub = await serveZookeeper();
-    const copse = await connect(hub.url);
-    await copse.create("/app/😀/below", null, { parents: true });
-    await copse.create("/app/a");
-    const run = runJava(`${import.meta.dirname}/Cached.java`, hub.zookeeper, "/app");
-    await run.printed(/complete\n/);
-    await copse.create("/app/b😀");
-    await copse.set("/app/b😀", "1");
-    await copse.create("/app/b");
-    await run.printed(/\/app\/b\n/);
-    run.child.stdin?.end();
-    expect([await run.exited, run.err]).toEqual([0, ""]);
-    expect(run.out).toBe("/app\n/app/a\ncomplete\n/app/b\n");
-    await copse.close();
-  });
+  withJava(
+    "[Z13] a cache of Curator continues beside names with an emoji",
+    { tags: "full" },
+    async () => {
+      const hub = await serveZookeeper();
+      const copse = await connect(hub.url);
+      await copse.create("/app/😀/below", null, { parents: true });
+      await copse.create("/app/a");
+      const run = runJava(`${import.meta.dirname}/Cached.java`, hub.zookeeper, "/app");
+      await run.printed(/complete\n/);
+      await copse.create("/app/b😀");
+      await copse.set("/app/b😀", "1");
+      await copse.create("/app/b");
+      await run.printed(/\/app\/b\n/);
+      run.child.stdin?.end();
+      expect([await run.exited, run.err]).toEqual([0, ""]);
+      expect(run.out).toBe("/app\n/app/a\ncomplete\n/app/b\n");
+      await copse.close();
+    },
+  );
 
-  withJava("[Z11] a multi with each kind of znode has ZooKeeper's results", async () => {
-    const [hub, real] = await Promise.all([serveZookeeper(), startZooKeeper(3_600_000)]);
-    const [own, wanted] = [hub.zookeeper, `127.0.0.1:${real.port}`].map((server) =>
-      runJava(`${import.meta.dirname}/Kinds.java`, server),
-    );
-    expect([await own!.exited, await wanted!.exited, own!.err]).toEqual([0, 0, ""]);
-    expect(own!.out).toContain("15 /container true\n");
-    expect(own!.out).toBe(wanted!.out);
-  });
+  withJava(
+    "[Z11] a multi with each kind of znode has ZooKeeper's results",
+    { tags: "full" },
+    async () => {
+      const [hub, real] = await Promise.all([serveZookeeper(), startZooKeeper(3_600_000)]);
+      const [own, wanted] = [hub.zookeeper, `127.0.0.1:${real.port}`].map((server) =>
+        runJava(`${import.meta.dirname}/Kinds.java`, server),
+      );
+      expect([await own!.exited, await wanted!.exited, own!.err]).toEqual([0, 0, ""]);
+      expect(own!.out).toContain("15 /container true\n");
+      expect(own!.out).toBe(wanted!.out);
+    },
+  );
 
-  withJava("[Z20] zkCli works with its commands", async () => {
+  withJava("[Z20] zkCli works with its commands", { tags: "full" }, async () => {
     const hub = await serveZookeeper();
     const main = "org.apache.zookeeper.ZooKeeperMain";
     const run = runJava(main, "-waitforconnection", "-server", hub.zookeeper);
@@ -217,6 +226,7 @@ describe("on a hub", () => {
 
   withJava(
     "one lock queue has clients of kazoo, Curator and Chromium, with rising tokens",
+    { tags: "full" },
     async () => {
       const hub = await serveZookeeper();
       const copse = await connect(hub.url);

@@ -1,4 +1,6 @@
 /** `import --follow`, with another hub's port for ZooKeeper clients as its source. */
+// @module-tag ci
+
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";

@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,3 +1,5 @@
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";

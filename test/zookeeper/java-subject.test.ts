@@ -1,4 +1,6 @@
 /** ACLs that come from ZooKeeper name a certificate by its subject, as Java writes it. */
+// @module-tag ci
+
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

@@ -1,9 +1,10 @@
 /** A ZooKeeper client gets only a number for a refusal, so the hub must say which limit it met. */
+// @module-tag ci
+
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { openIdentityFile } from "../support/hub.ts";
 import { copse, killAll } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 import { creating, patientSession, reading } from "./raw.ts";
 import { exposing, hubWith, trusting } from "./secured.ts";
 
@@ -46,7 +47,9 @@ it("[Z34] the diagnosis notes a single lost watch", async () => {
   });
 });
 
-long("only the member's memory limits the watches of a trusted client", async () => {
+it("only the member's memory limits the watches of a trusted client", {
+  tags: "full",
+}, async () => {
   const budgets = { followedBytes: 40_000_000, followedBytesPerAddress: 1_000 };
   const [hub, port] = await hubWith(
     ...exposing,
@@ -57,7 +60,7 @@ long("only the member's memory limits the watches of a trusted client", async ()
   await hub.process.printed(/"setting":"budgets.followedBytes"/);
 });
 
-long("a stranger keeps its limit of watches", async () => {
+it("a stranger keeps its limit of watches", { tags: "full" }, async () => {
   const rate = { requestsBurst: 1_000_000 };
   const config = EnsembleProcesses.config({
     budgets: { ...rate, followedBytesPerAddress: 60_000_000 },

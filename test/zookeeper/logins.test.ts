@@ -1,4 +1,6 @@
 /** SASL logins, and the other ways in which ZooKeeper clients prove an identity. */
+// @module-tag ci
+
 import { createHash, X509Certificate } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { connect as connectTls } from "node:tls";
@@ -9,7 +11,6 @@ import { EnsembleProcesses } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse, run } from "../support/machine.ts";
 import { copse, copseWith, freePort, killAll, serve, until } from "../support/processes.ts";
-import { long } from "../support/sizes.ts";
 import { creating, patientSession, RawZookeeper, reading, setting, type Write } from "./raw.ts";
 import {
   accesses,
@@ -146,7 +147,7 @@ const rules = JSON.stringify({
   rules: [{ path: "/ruled/**", allow: [{ scheme: "sasl", id: "ann", perms: ["write"] }] }],
 });
 
-long("rules, an undo and a revocation know SASL users", async () => {
+it("rules, an undo and a revocation know SASL users", { tags: "full" }, async () => {
   const [hub, port] = await hubWith(...securing());
   const client = await connect(hub.url);
   await client.create("/ruled");

@@ -1,4 +1,6 @@
 /** ZooKeeper's features for operators: its own znodes, four-letter words, and a port with TLS. */
+// @module-tag ci
+
 import { readFileSync } from "node:fs";
 import { connect as connectTls } from "node:tls";
 import { connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** The rules of packages/zookeeper/SPEC.md that no client library shows. */
+// @module-tag ci
+
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { createConnection } from "node:net";

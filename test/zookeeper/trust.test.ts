@@ -1,4 +1,6 @@
 /** [Z30] Clients from trusted networks meet only ACLs, also on a hub that strangers can reach. */
+// @module-tag ci
+
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../support/ensemble.ts";

@@ -1,4 +1,6 @@
 /** What `--config` says about unusual files. */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** The next step that the command advises after a refusal. */
+// @module-tag ci
+
 import { CopseError } from "@copse/client";
 import { expect, it } from "vitest";
 import { adviceFor } from "../src/terminal/denials.ts";

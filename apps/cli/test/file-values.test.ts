@@ -1,4 +1,5 @@
 /** A file gives the value that its own tools read, or a message with its place. */
+// @module-tag ci
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
 /** The help fits a terminal of the usual width. */
+// @module-tag ci
+
 import type { Command } from "commander";
 import { expect, it } from "vitest";
 import { defineProgram } from "../src/main.ts";

@@ -1,4 +1,6 @@
 /** JSON Merge Patch gives the values of RFC 7396, and keeps the text that it doesn't name. */
+// @module-tag ci
+
 import { describe, expect, it } from "vitest";
 import {
   type JsonObjectText,

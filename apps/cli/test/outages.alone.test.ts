@@ -1,4 +1,6 @@
 /** What commands do while a hub or some of its members are down. */
+// @module-tag ci
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

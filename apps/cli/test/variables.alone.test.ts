@@ -1,4 +1,6 @@
 /** What the variables of a hub may contain. The modules read them once, so each test reloads. */
+// @module-tag ci
+
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { containerPort } from "../src/settings/container-defaults.ts";
 import { withVariables } from "../src/settings/variable-settings.ts";

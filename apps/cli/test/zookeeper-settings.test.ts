@@ -1,4 +1,6 @@
 /** The settings for ZooKeeper's clients: logins, and what a zoo.cfg becomes. */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigError, type GivenSettings } from "@copse/server";

@@ -1,4 +1,6 @@
 /** What the list of changes leaves out and folds, from the history of a simulated hub. */
+// @module-tag ci
+
 import type { Copse } from "@copse/client";
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, beforeEach, expect, it } from "vitest";

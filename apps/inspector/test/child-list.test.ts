@@ -1,4 +1,6 @@
 /** The rows of one folder, from a simulated hub. */
+// @module-tag ci
+
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, expect, it, vi } from "vitest";
 import { ChildList } from "../src/model/child-list.ts";

@@ -1,4 +1,6 @@
 /** What the page keeps when it takes another connection, as it does without a majority. */
+// @module-tag ci
+
 import { TestEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { editOf } from "../src/model/edit.ts";

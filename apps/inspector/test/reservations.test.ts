@@ -1,4 +1,5 @@
 /** The reservations that the inspector and the command list, from a simulated hub. */
+// @module-tag ci
 
 import { reservationsAt } from "@copse/analysis/diagnosis";
 import type { Copse } from "@copse/client";

@@ -1,4 +1,6 @@
 /** What the page says before an undo, from the history of a simulated hub. */
+// @module-tag ci
+
 import { history } from "@copse/client/history";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** A transfer that is interrupted in its second batch and continued, on a simulated hub. */
+// @module-tag ci
+
 import { readExport } from "@copse/analysis/transfer";
 import { type Copse, CopseError } from "@copse/client";
 import type { Conflict } from "@copse/client/subtree";

@@ -1,4 +1,5 @@
 /** The inspector's work on texts: changes in JSON, differences in words, and merges. */
+// @module-tag ci
 
 import { differencesOf } from "@copse/analysis/differences";
 import { withValue } from "@copse/analysis/json-text";

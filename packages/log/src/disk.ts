@@ -1,7 +1,7 @@
 /**
  * The port to a data directory: flat files that only grow at their end.
  *
- * The contract, which test/contracts/disk checks:
+ * The contract, which test/contracts/ports/disk checks:
  * - Only the start, and the load of a large received snapshot, use synchronous calls. The others
  *   never block the loop, and call back once and later.
  * - `append` calls on one file happen in order.

@@ -1,7 +1,7 @@
 /** The disk in memory, and the view that can't change a disk. */
 import { type Disk, readOnly, recover } from "@copse/log";
 import { describe, expect, it, vi } from "vitest";
-import { diskContract } from "../../../test/contracts/disk.ts";
+import { diskContract } from "../../../test/contracts/ports/disk.ts";
 import { memoryDisk } from "../../../test/support/memory-disk.ts";
 import { bytesOf, directory, entryAt, fileName, idle, put, segmentHead } from "./files.ts";
 

@@ -98,7 +98,7 @@ describe("the write-ahead log", () => {
   });
 
   it("ends a record before it is too large to be read, and refuses an entry that is too large", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const disk = memoryDisk();
     const { wal } = open(disk, 1e9);

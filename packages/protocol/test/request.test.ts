@@ -200,7 +200,7 @@ describe("requests", () => {
   });
 
   it("random input never throws, and never yields an invalid number", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const ops = [
       "get",

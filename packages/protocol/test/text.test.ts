@@ -22,7 +22,7 @@ describe("text", () => {
     );
   });
 
-  it("decodes UTF-8 strictly", { tags: "slow" }, async () => {
+  it("decodes UTF-8 strictly", { tags: "ci" }, async () => {
     const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
     const host = (input: Uint8Array): string | null => {
       try {

@@ -63,7 +63,7 @@ describe("a value", () => {
   });
 
   it("is the same from every source, and after the log or a snapshot", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     const check = (text: string): void => {
       const value = valueIn({ data: text });

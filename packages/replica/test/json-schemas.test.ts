@@ -24,7 +24,7 @@ interface Group {
 describe("the JSON Schema Test Suite", () => {
   if (!hasOracle("gets no wrong answer", folder)) return;
   it("[V22] gets no wrong answer, and only schemas that need another document are refused", {
-    tags: "slow",
+    tags: "ci",
   }, () => {
     const counts = { agree: 0, refused: 0 };
     const wrong: string[] = [];
@@ -167,7 +167,7 @@ describe("a pattern", () => {
     maxLength: 6,
   });
 
-  it("[V22] matches what the host's own expressions match", { tags: "slow" }, async () => {
+  it("[V22] matches what the host's own expressions match", { tags: "ci" }, async () => {
     await fc.assert(
       fc.property(start, sequence, fc.array(text, { minLength: 10 }), (first, rest, texts) => {
         const pattern = first + rest;
@@ -206,7 +206,7 @@ describe("a check", () => {
     [{ items: { properties: { at: { minimum: 0 } } } }, () => list(80_000, (at) => ({ at })), null],
   ])(
     "[V24] pauses after few steps, and ends at its limit (%#)",
-    { tags: "slow" },
+    { tags: "ci" },
     (schema, value, fault) => {
       const compiling = jsonSchemas.compileInSteps!(schema);
       let compiled = compiling.next();

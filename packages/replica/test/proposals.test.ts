@@ -163,7 +163,7 @@ it("repeats only the open txns of an entry that joins two earlier entries", () =
   expect(member.settled).toEqual(["slow", "dropped"]);
 });
 
-it("keeps few long txns of other members that are lost after their check", { tags: "slow" }, () => {
+it("keeps few long txns of other members that are lost after their check", { tags: "ci" }, () => {
   const { proposals } = new Proposing();
   for (let count = 0; count < 100; count++) {
     const txn = { kind: "expire", session: "x".repeat(1_000_000), generation: count };

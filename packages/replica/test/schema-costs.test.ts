@@ -51,7 +51,7 @@ it("[V24] 20 000 rows pass under a oneOf of 250 constants", () => {
   expect(judged(schema, [{ country: "c250" }]).fault).toMatch(/^\/0\/country must match exactly/);
 });
 
-it("[V22] a pattern may have counts above 1 000, also as a product", { tags: "slow" }, async () => {
+it("[V22] a pattern may have counts above 1 000, also as a product", { tags: "ci" }, async () => {
   const forms = [
     ["^.{1,2048}$", "é", [0, 1, 999, 1_000, 1_001, 2_001, 2_002, 2_048, 2_049]],
     ["^[a-z\\]]{2500}$", "]", [2_499, 2_500, 2_501]],

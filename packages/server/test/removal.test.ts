@@ -25,7 +25,7 @@ it("shortens a large file step by step", async () => {
 });
 
 it("deletes small files, missing files, and the rest of a large one if time is short", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   writeFileSync(file, "small");
   await removeFile(file, () => false);

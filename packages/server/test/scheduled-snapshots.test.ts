@@ -23,7 +23,7 @@ it("a scheduled snapshot is saved although an old one can't be removed", async (
 });
 
 it("the newest file decides when the next is due, not the start of the member", {
-  tags: "slow",
+  tags: "ci",
 }, async () => {
   const hourMs = 3_600_000;
   const start = async (...agesMs: number[]): Promise<() => number> => {

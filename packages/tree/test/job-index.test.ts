@@ -16,7 +16,7 @@ const step = fc.record({
 });
 const txns = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { minLength: 30 });
 
-it("lists each job under the state that its znodes give it", { tags: "slow" }, async () => {
+it("lists each job under the state that its znodes give it", { tags: "ci" }, async () => {
   await fc.assert(
     fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();

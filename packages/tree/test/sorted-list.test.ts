@@ -34,7 +34,7 @@ describe("a sorted list", () => {
   });
 
   it("accepts ascending, descending and random keys by the hundred thousand", {
-    tags: "slow",
+    tags: "ci",
   }, () => {
     const count = 100_000;
     const keys = Array.from({ length: count }, (_, at) => String(at).padStart(6, "0"));

@@ -346,7 +346,7 @@ describe("apply", () => {
 
 describe("snapshots", () => {
   it("contain the state of the moment when they were opened, whatever is written meanwhile", {
-    tags: "slow",
+    tags: "ci",
   }, async () => {
     await fc.assert(
       fc.property(steps, steps, fc.integer({ min: 1, max: 400 }), (before, during, units) => {

@@ -1,4 +1,6 @@
 /** Generated programs with failures keep the property G5 of the recipes' SPEC.md. */
+// @module-tag ci
+
 import { expect, it } from "vitest";
 import { batches, holdFor, timeout } from "./batches.ts";
 import type { Program } from "./program.ts";

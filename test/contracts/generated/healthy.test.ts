@@ -1,4 +1,6 @@
 /** Healthy programs keep the properties G1 to G4 and G6 of the recipes' SPEC.md. */
+// @module-tag ci
+
 import { it } from "vitest";
 import { batches, holdFor, timeout } from "./batches.ts";
 

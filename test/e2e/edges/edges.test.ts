@@ -2,6 +2,8 @@
  * Edges serve all that members serve. Sessions, watches and subscriptions survive the death of an
  * edge, or of the member that feeds it.
  */
+// @module-tag ci
+
 import { readFileSync, writeFileSync } from "node:fs";
 import * as http from "node:http";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
 /** What a failure costs a hub with edges, and what its operators see. */
+// @module-tag ci
+
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { startEdge } from "../../support/edge.ts";

@@ -1,4 +1,6 @@
 /** A stop paces its clients for a few seconds only, so the scene needs the CPU for itself. */
+// @module-tag ci
+
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { playScene } from "../../support/failure-scene.ts";

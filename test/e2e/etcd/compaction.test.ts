@@ -1,4 +1,6 @@
 /** Newer releases of etcd let only root compact. A proxy stands in for them. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { connect as connectHttp2, createServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";

@@ -1,4 +1,6 @@
 /** What a failure costs members on etcd, and what their operators see. */
+// @module-tag ci
+
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";

@@ -1,4 +1,5 @@
 /** Ensembles move between their own log and an etcd while clients use them. */
+// @module-tag ci
 
 import { setTimeout as after } from "node:timers/promises";
 import { connect } from "@copse/client";
@@ -12,7 +13,7 @@ import { ensembleOf, readInto, Writer } from "../../support/ensemble-clients.ts"
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { copse, freePort, killAll, until } from "../../support/processes.ts";
-import { isFull, long } from "../../support/sizes.ts";
+import { isFull } from "../../support/sizes.ts";
 
 const isHere = hasEtcd("moves to etcd and back");
 
@@ -110,7 +111,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     await hub.stop();
   });
 
-  long("stays and continues if etcd does not answer", async () => {
+  it("stays and continues if etcd does not answer", { tags: "full" }, async () => {
     const { etcd, ensemble } = await start(3);
     const client = await connect(ensemble.urls);
     await client.create("/a", "before");
@@ -131,7 +132,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     await client.close();
   });
 
-  long("includes a member that was cut off or down meanwhile", async () => {
+  it("includes a member that was cut off or down meanwhile", { tags: "full" }, async () => {
     const { ensemble } = await start(3);
     const leader = await ensemble.leader();
     const [asleep, other] = ensemble.members.filter((one) => one !== leader) as [

@@ -1,4 +1,5 @@
 /** A hub without etcd refuses to move. move.test.ts has the moves themselves. */
+// @module-tag ci
 
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** A member at a boot: late addresses, systemd's journal, and files that survive a power cut. */
+// @module-tag ci
+
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";

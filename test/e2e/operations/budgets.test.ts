@@ -1,4 +1,6 @@
 /** On a hub of `copse init`, a limit warns before it refuses, and a refusal names its setting. */
+// @module-tag ci
+
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { diagnose, gatherFacts } from "@copse/analysis/diagnosis";

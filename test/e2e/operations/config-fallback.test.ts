@@ -1,4 +1,6 @@
 /** With `--config`, the folder's token goes only to the folder's hub. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";

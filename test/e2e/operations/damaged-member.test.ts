@@ -1,4 +1,6 @@
 /** A member that has lost acknowledged writes stops, and the advice that it prints works. */
+// @module-tag ci
+
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -9,7 +11,6 @@ import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
 import { bundleCommit, previousCommit } from "../../support/older-build.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";
-import { beforeRelease } from "../../support/sizes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
@@ -217,24 +218,23 @@ describe("a single member that was stopped in order", () => {
     }
   });
 
-  beforeRelease(
-    "starts after the previous release has run on its directory, or has recovered it",
-    async () => {
-      if (!hasCommit("the previous release", previousCommit())) return;
-      const older = await bundleCommit(previousCommit());
-      const { data, url, words } = await single();
-      for (const [at, build] of [command, older, command].entries()) {
-        const hub = await started([...words, "--hold-format", "23"], build);
-        if (at > 0) expect(await read(url)).toBe(String(at - 1));
-        await write(url, String(at));
-        await stop(hub);
-      }
-      fs.truncateSync(logOf(data), half(fs.readFileSync(logOf(data))));
-      expect(await launch(["recover", "--data", data, "--alone"], older).exited).toBe(0);
-      await started(words);
-      expect(await read(url)).toBe("1");
-    },
-  );
+  it("starts after the previous release has run on its directory, or has recovered it", {
+    tags: "full",
+  }, async () => {
+    if (!hasCommit("the previous release", previousCommit())) return;
+    const older = await bundleCommit(previousCommit());
+    const { data, url, words } = await single();
+    for (const [at, build] of [command, older, command].entries()) {
+      const hub = await started([...words, "--hold-format", "23"], build);
+      if (at > 0) expect(await read(url)).toBe(String(at - 1));
+      await write(url, String(at));
+      await stop(hub);
+    }
+    fs.truncateSync(logOf(data), half(fs.readFileSync(logOf(data))));
+    expect(await launch(["recover", "--data", data, "--alone"], older).exited).toBe(0);
+    await started(words);
+    expect(await read(url)).toBe("1");
+  });
 });
 
 it("the first member of a grown hub neither leads nor serves with older data", async () => {
@@ -321,21 +321,18 @@ describe("an older copy and a lagging member", () => {
     expect(status).toContain(`copse member remove ${copied.id}`);
   });
 
-  beforeRelease(
-    "don't outvote a member of the previous release that refuses the copy",
-    async () => {
-      if (!hasCommit("the previous release", previousCommit())) return;
-      const { intact, copied, putBack } = await damagedEnsemble(
-        await bundleCommit(previousCommit()),
-      );
-      // A change of the table makes the leader note the acknowledgements.
-      for (const id of [copied.id, intact.id]) await copse(intact.url, "member", "hand-over", id);
-      await stop(copied.process);
-      putBack();
-      const words = copied.process.child.spawnargs.slice(2);
-      expect(await refusal(words)).toContain(`according to member ${intact.id}`);
-    },
-  );
+  it("don't outvote a member of the previous release that refuses the copy", {
+    tags: "full",
+  }, async () => {
+    if (!hasCommit("the previous release", previousCommit())) return;
+    const { intact, copied, putBack } = await damagedEnsemble(await bundleCommit(previousCommit()));
+    // A change of the table makes the leader note the acknowledgements.
+    for (const id of [copied.id, intact.id]) await copse(intact.url, "member", "hand-over", id);
+    await stop(copied.process);
+    putBack();
+    const words = copied.process.child.spawnargs.slice(2);
+    expect(await refusal(words)).toContain(`according to member ${intact.id}`);
+  });
 
   it("that have gone on without it are reported, and nothing is to be discarded", async () => {
     const { ensemble, intact, copied, lagging, putBack } = await damagedEnsemble();

@@ -1,4 +1,6 @@
 /** A member reports metrics and its readiness to monitoring. */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,4 +1,5 @@
 /** New ensembles need all members, and members without data can't found another one. */
+// @module-tag ci
 
 import * as fs from "node:fs";
 import { cpSync, rmSync } from "node:fs";

@@ -1,4 +1,6 @@
 /** A member with a hanging disk sends its clients elsewhere, and can still be stopped. */
+// @module-tag ci
+
 import { existsSync, readFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** The command works at the moment when a member goes. */
+// @module-tag ci
+
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { runningMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";

@@ -2,6 +2,7 @@
  * Operators can change the leader, the voters and the members that accept clients, and compare the
  * members' trees.
  */
+// @module-tag ci
 
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** An empty data directory may be a disk that isn't mounted. */
+// @module-tag ci
+
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describeSnapshot } from "@copse/server";

@@ -1,4 +1,6 @@
 /** A member serves only the data that it had, with all its revocations. */
+// @module-tag ci
+
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

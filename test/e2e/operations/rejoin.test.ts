@@ -1,4 +1,6 @@
 /** Real members that start with an empty data directory and `--rejoin`. */
+// @module-tag ci
+
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** A running hub reads its changed settings again. */
+// @module-tag ci
+
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** A removed member learns of its removal, serves no clients, and can join again. */
+// @module-tag ci
+
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { copse, killAll, until } from "../../support/processes.ts";

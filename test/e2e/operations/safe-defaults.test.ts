@@ -1,4 +1,6 @@
 /** Settings that would leak are refused, and a new hub has a private place with a history. */
+// @module-tag ci
+
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";

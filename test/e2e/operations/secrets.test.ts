@@ -1,4 +1,6 @@
 /** Stray text in a file of secrets is refused or reported, and no password is printed. */
+// @module-tag ci
+
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,4 +1,6 @@
 /** `check-config` and a start report invalid settings. */
+// @module-tag ci
+
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
 /** Real members, of which member 1 is far from the others. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { type AddressInfo, createServer, connect as dial, type Socket } from "node:net";
 import { connect } from "@copse/client";

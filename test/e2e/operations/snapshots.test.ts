@@ -2,6 +2,7 @@
  * Snapshots can be saved, restored and checked, and data directories can be repaired without a
  * running hub.
  */
+// @module-tag ci
 
 import {
   cpSync,
@@ -33,7 +34,6 @@ import {
 } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
 import { Relay } from "../../support/relay.ts";
-import { long } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -147,7 +147,7 @@ describe("a snapshot", () => {
     for (const one of [client, there]) await one.close();
   });
 
-  long("is saved although the member has no quorum for a while", async () => {
+  it("is saved although the member has no quorum for a while", { tags: "full" }, async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const [own, ...others] = ensemble.members;
     // A member that has never served accepts no connection.
@@ -162,7 +162,7 @@ describe("a snapshot", () => {
     expect(saving.out).toContain("saved");
   });
 
-  long("is downloaded again after a lost connection, but not forever", async () => {
+  it("is downloaded again after a lost connection, but not forever", { tags: "full" }, async () => {
     const folder = temporaryFolder("cut");
     const relay = new Relay();
     const url = `ws://127.0.0.1:${await relay.listen()}`;
@@ -189,94 +189,92 @@ describe("a snapshot", () => {
     relay.close();
   });
 
-  long(
-    "[I7] that is cut or changed is refused, and the older file remains; only admins can save one",
-    async () => {
-      const folder = temporaryFolder("broken");
-      const hub = await serve(`${folder}/data`, await freePort(), "--log-level", "warn");
-      const client = await connect(hub.url);
-      await client.create("/a", "b".repeat(300_000));
-      await client.close();
-      const file = `${folder}/whole.snap`;
-      expect((await copse(hub.url, "snapshot", "save", file)).out).toMatch(
-        /^saved .*whole\.snap: \d+ znodes/,
-      );
-      expect(await copse("ws://x", "snapshot", "verify", file)).toMatchObject({ code: 0 });
-      const { size } = statSync(file);
-      for (const bytes of [0, 1, 11, Math.floor(size / 2), size - 1]) {
-        cpSync(file, `${folder}/cut.snap`);
-        truncateSync(`${folder}/cut.snap`, bytes);
-        expect([
-          bytes,
-          (await copse("ws://x", "snapshot", "verify", `${folder}/cut.snap`)).code,
-        ]).toEqual([bytes, 1]);
-      }
-      for (const at of [5, 40, Math.floor(size / 2), size - 3]) {
-        const bytes = readFileSync(file);
-        bytes[at] = bytes[at]! ^ 1;
-        writeFileSync(`${folder}/altered.snap`, bytes);
-        const { code, err } = await copse("ws://x", "snapshot", "verify", `${folder}/altered.snap`);
-        expect([at, code, err.split("\n").length]).toEqual([at, 1, 2]);
-        expect(
-          (
-            await copse(
-              "ws://x",
-              "snapshot",
-              "restore",
-              `${folder}/altered.snap`,
-              "--data",
-              `${folder}/none`,
-            )
-          ).code,
-        ).toBe(1);
-        expect(existsSync(`${folder}/none`)).toBe(false);
-      }
-      expect(
-        await copse("ws://x", "snapshot", "restore", file, "--data", `${folder}/data`),
-      ).toMatchObject({ code: 1 });
-      await hub.process.kill9();
-      expect((await copse(hub.url, "--timeout", "300", "snapshot", "save", file)).code).toBe(5);
+  it("[I7] that is cut or changed is refused, and the older file remains; only admins can save one", {
+    tags: "full",
+  }, async () => {
+    const folder = temporaryFolder("broken");
+    const hub = await serve(`${folder}/data`, await freePort(), "--log-level", "warn");
+    const client = await connect(hub.url);
+    await client.create("/a", "b".repeat(300_000));
+    await client.close();
+    const file = `${folder}/whole.snap`;
+    expect((await copse(hub.url, "snapshot", "save", file)).out).toMatch(
+      /^saved .*whole\.snap: \d+ znodes/,
+    );
+    expect(await copse("ws://x", "snapshot", "verify", file)).toMatchObject({ code: 0 });
+    const { size } = statSync(file);
+    for (const bytes of [0, 1, 11, Math.floor(size / 2), size - 1]) {
+      cpSync(file, `${folder}/cut.snap`);
+      truncateSync(`${folder}/cut.snap`, bytes);
       expect([
-        statSync(file).size,
-        readdirSync(folder).filter((name) => name.endsWith(".part")),
-      ]).toEqual([size, []]);
-      const exposed = await serve(
-        `${folder}/exposed`,
-        await freePort(),
-        "--origin",
-        "https://app.example.com",
-        "--log-level",
-        "warn",
-      );
-      expect((await copse(exposed.url, "snapshot", "save", `${folder}/stolen.snap`)).code).toBe(6);
-      expect(existsSync(`${folder}/stolen.snap`)).toBe(false);
-    },
-  );
+        bytes,
+        (await copse("ws://x", "snapshot", "verify", `${folder}/cut.snap`)).code,
+      ]).toEqual([bytes, 1]);
+    }
+    for (const at of [5, 40, Math.floor(size / 2), size - 3]) {
+      const bytes = readFileSync(file);
+      bytes[at] = bytes[at]! ^ 1;
+      writeFileSync(`${folder}/altered.snap`, bytes);
+      const { code, err } = await copse("ws://x", "snapshot", "verify", `${folder}/altered.snap`);
+      expect([at, code, err.split("\n").length]).toEqual([at, 1, 2]);
+      expect(
+        (
+          await copse(
+            "ws://x",
+            "snapshot",
+            "restore",
+            `${folder}/altered.snap`,
+            "--data",
+            `${folder}/none`,
+          )
+        ).code,
+      ).toBe(1);
+      expect(existsSync(`${folder}/none`)).toBe(false);
+    }
+    expect(
+      await copse("ws://x", "snapshot", "restore", file, "--data", `${folder}/data`),
+    ).toMatchObject({ code: 1 });
+    await hub.process.kill9();
+    expect((await copse(hub.url, "--timeout", "300", "snapshot", "save", file)).code).toBe(5);
+    expect([
+      statSync(file).size,
+      readdirSync(folder).filter((name) => name.endsWith(".part")),
+    ]).toEqual([size, []]);
+    const exposed = await serve(
+      `${folder}/exposed`,
+      await freePort(),
+      "--origin",
+      "https://app.example.com",
+      "--log-level",
+      "warn",
+    );
+    expect((await copse(exposed.url, "snapshot", "save", `${folder}/stolen.snap`)).code).toBe(6);
+    expect(existsSync(`${folder}/stolen.snap`)).toBe(false);
+  });
 
-  long(
-    "[I7] can be read by few clients at once, in order, and restarts after a lost connection",
-    async () => {
-      const hub = await serve(temporaryFolder("readers"), await freePort(), ...oneProcess);
-      const clients = await Promise.all(
-        Array.from({ length: 5 }, () => RawClient.connect(`${hub.url}/v1`)),
-      );
-      await clients[0]!.ask({ op: "create", path: "/large", data: "x".repeat(900_000) });
-      const first = await Promise.all(clients.map((client) => client.ask({ op: "snapshot" })));
-      expect(first.filter(({ more }) => more === true)).toHaveLength(4);
-      expect(first.filter(({ error }) => error?.code === "THROTTLED")).toHaveLength(1);
-      const refused = clients[first.findIndex(({ error }) => error !== undefined)]!;
-      expect(await refused.ask({ op: "snapshot", offset: 262_144 })).toMatchObject({
-        error: { code: "BAD_ARGUMENTS" },
-      });
-      for (const client of clients.filter((one) => one !== refused).slice(0, 1))
-        client.socket.close();
-      await until(async () => (await refused.ask({ op: "snapshot" }))["more"] === true);
-    },
-  );
+  it("[I7] can be read by few clients at once, in order, and restarts after a lost connection", {
+    tags: "full",
+  }, async () => {
+    const hub = await serve(temporaryFolder("readers"), await freePort(), ...oneProcess);
+    const clients = await Promise.all(
+      Array.from({ length: 5 }, () => RawClient.connect(`${hub.url}/v1`)),
+    );
+    await clients[0]!.ask({ op: "create", path: "/large", data: "x".repeat(900_000) });
+    const first = await Promise.all(clients.map((client) => client.ask({ op: "snapshot" })));
+    expect(first.filter(({ more }) => more === true)).toHaveLength(4);
+    expect(first.filter(({ error }) => error?.code === "THROTTLED")).toHaveLength(1);
+    const refused = clients[first.findIndex(({ error }) => error !== undefined)]!;
+    expect(await refused.ask({ op: "snapshot", offset: 262_144 })).toMatchObject({
+      error: { code: "BAD_ARGUMENTS" },
+    });
+    for (const client of clients.filter((one) => one !== refused).slice(0, 1))
+      client.socket.close();
+    await until(async () => (await refused.ask({ op: "snapshot" }))["more"] === true);
+  });
 });
 
 describe("a hub with scheduled snapshots", () => {
-  long("keeps the newest, reports a failure, and continues", async () => {
+  it("keeps the newest, reports a failure, and continues", { tags: "full" }, async () => {
     const folder = temporaryFolder("scheduled");
     const to = [
       "--snapshot-every",
@@ -314,7 +312,9 @@ describe("a hub with scheduled snapshots", () => {
   });
 });
 
-long("that is restored on three machines makes one ensemble, and never three", async () => {
+it("that is restored on three machines makes one ensemble, and never three", {
+  tags: "full",
+}, async () => {
   const folder = temporaryFolder("three");
   const before = await serve(`${folder}/before`, await freePort());
   for (const path of ["/a", "/b"])
@@ -378,7 +378,7 @@ long("that is restored on three machines makes one ensemble, and never three", a
   });
 });
 
-long("scheduled snapshots of several members share a folder", async () => {
+it("scheduled snapshots of several members share a folder", { tags: "full" }, async () => {
   const folder = temporaryFolder("shared");
   const to = ["--snapshot-every", "1s", "--snapshot-keep", "2", "--snapshot-to", `${folder}/saved`];
   mkdirSync(`${folder}/saved`);
@@ -450,40 +450,38 @@ describe("a data directory without a running hub", () => {
     await there.close();
   });
 
-  long(
-    "with one damaged snapshot uses the older one and the log, with a warning; with two it is refused",
-    async () => {
-      const folder = temporaryFolder("fallback");
-      const config = EnsembleProcesses.config({ snapshotLogBytes: 20_000, segmentBytes: 20_000 });
-      const start = async (): Promise<Awaited<ReturnType<typeof serve>>> =>
-        serve(folder, await freePort(), ...config);
-      const snapshots = (): string[] =>
-        readdirSync(folder).filter((name) => name.endsWith(".snap"));
-      const hub = await start();
-      const client = await connect(hub.url);
-      for (let count = 0; snapshots().length < 2 || count < 200; count++)
-        await client.set("/", `${count} ${"x".repeat(500)}`);
-      await client.set("/", "newest");
-      await client.close();
-      await hub.process.kill9();
-      const damage = (name: string): void => {
-        const bytes = readFileSync(`${folder}/${name}`);
-        bytes[bytes.length - 2]! ^= 1;
-        writeFileSync(`${folder}/${name}`, bytes);
-      };
-      const newest = snapshots().sort().at(-1)!;
-      damage(newest);
-      const again = await start();
-      expect((await again.process.printed(/"damaged":\["[^"]+"\]/))[0]).toContain(newest);
-      expect((await copse(again.url, "get", "/")).out.trim()).toBe("newest");
-      await again.process.kill9();
-      for (const name of snapshots()) damage(name);
-      const refused = await copse("ws://x", "serve", "--data", folder, "--listen", "127.0.0.1:0");
-      expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(".snap") });
-    },
-  );
+  it("with one damaged snapshot uses the older one and the log, with a warning; with two it is refused", {
+    tags: "full",
+  }, async () => {
+    const folder = temporaryFolder("fallback");
+    const config = EnsembleProcesses.config({ snapshotLogBytes: 20_000, segmentBytes: 20_000 });
+    const start = async (): Promise<Awaited<ReturnType<typeof serve>>> =>
+      serve(folder, await freePort(), ...config);
+    const snapshots = (): string[] => readdirSync(folder).filter((name) => name.endsWith(".snap"));
+    const hub = await start();
+    const client = await connect(hub.url);
+    for (let count = 0; snapshots().length < 2 || count < 200; count++)
+      await client.set("/", `${count} ${"x".repeat(500)}`);
+    await client.set("/", "newest");
+    await client.close();
+    await hub.process.kill9();
+    const damage = (name: string): void => {
+      const bytes = readFileSync(`${folder}/${name}`);
+      bytes[bytes.length - 2]! ^= 1;
+      writeFileSync(`${folder}/${name}`, bytes);
+    };
+    const newest = snapshots().sort().at(-1)!;
+    damage(newest);
+    const again = await start();
+    expect((await again.process.printed(/"damaged":\["[^"]+"\]/))[0]).toContain(newest);
+    expect((await copse(again.url, "get", "/")).out.trim()).toBe("newest");
+    await again.process.kill9();
+    for (const name of snapshots()) damage(name);
+    const refused = await copse("ws://x", "serve", "--data", folder, "--listen", "127.0.0.1:0");
+    expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(".snap") });
+  });
 
-  long("that is damaged is reported, with the file and the position", async () => {
+  it("that is damaged is reported, with the file and the position", { tags: "full" }, async () => {
     const folder = temporaryFolder("damaged");
     const hub = await serve(folder, await freePort(), "--log-level", "warn");
     const client = await connect(hub.url);

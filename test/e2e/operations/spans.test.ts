@@ -1,4 +1,6 @@
 /** Clients and hubs create OpenTelemetry spans. */
+// @module-tag ci
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";

@@ -1,4 +1,6 @@
 /** `copse status` fails for incidents and names their cause, and passes for ordinary routines. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { connect as dial } from "node:net";
@@ -12,7 +14,6 @@ import { temporaryFolder } from "../../support/hub.ts";
 import { Issuer } from "../../support/issuer.ts";
 import { copse, freePort, killAll, oneProcess, serve, until } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
-import { long } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 import { copseOffline, serveFolder } from "../../support/written-hub.ts";
 
@@ -84,115 +85,112 @@ describe("a deleted data directory", () => {
     },
   };
   for (const [name, damage] of Object.entries(damages))
-    (name === "deleted" ? it : long)(
-      `${name}: a lone member stops writing, and a snapshot rescues its tree`,
-      async () => {
-        const top = temporaryFolder("lost");
-        const hub = await serve(join(top, "data"), await freePort());
-        const writer = await client(hub.url);
-        await writer.create("/count", "0");
-        damage(join(top, "data"));
-        const damagedAt = performance.now();
-        let acknowledged = 0;
-        while (
-          await writer.set("/count", `${acknowledged + 1}`, { timeoutMs: 1_000 }).catch(ignore)
-        ) {
-          acknowledged++;
-          expect(performance.now() - damagedAt).toBeLessThan(5_000);
-        }
-        await expectStatus(
-          hub.url,
-          1,
-          new RegExp(
-            `^error: .*data directory was deleted.*\n.*\n.*snapshot save rescue.snap --url ${hub.url}\n`,
-          ),
-        );
-        expect((await fetch(`${hub.page}/readyz`)).status).toBe(503);
-        // A write that was only slow also ends the loop.
-        await expect(writer.create("/late", "", { timeoutMs: 1_000 })).rejects.toThrow();
-        const [file, restored] = [join(top, "rescue.snap"), join(top, "restored")];
-        expect(await copse(hub.url, "snapshot", "save", file)).toMatchObject({ code: 0 });
-        hub.process.child.kill("SIGTERM");
-        expect(await copseOffline("snapshot", "restore", file, "--data", restored)).toMatchObject({
-          code: 0,
-        });
-        const reader = await client((await serve(restored, await freePort())).url);
-        expect(Number((await reader.get("/count")).data)).toBeGreaterThanOrEqual(acknowledged);
-        expect(await hub.process.exited).toBe(0);
-      },
-    );
-
-  long(
-    "of the leader moves its clients and the lead, and all three can still be saved",
-    async () => {
-      const ensemble = await EnsembleProcesses.start(3);
-      const [lost, other] = [await ensemble.leader(), await ensemble.follower()];
-      const writer = await client(lost.url);
-      // Answers come in order, so after this one the client has learned the other members' URLs.
-      await writer.create("/before");
-      rmSync(lost.data, { recursive: true });
-      for (const { url } of [lost, other])
-        await expectStatus(
-          url,
-          1,
-          new RegExp(`Member ${lost.id} has lost its data.*\n  The other members have`),
-        );
-      await writer.create("/after");
-      expect((await writer.stats()).member).not.toBe(lost.id);
-      await until(async () => (await ensemble.leader()) !== lost);
-      rmSync(ensemble.folder, { recursive: true });
-      await expectStatus(other.url, 1, /snapshot save/);
-      for (const one of ensemble.members) if (one !== other) await one.process.kill9();
-      expect(
-        await copse(
-          other.url,
-          "--timeout",
-          "3s",
-          "snapshot",
-          "save",
-          join(temporaryFolder("saved"), "a.snap"),
+    it(`${name}: a lone member stops writing, and a snapshot rescues its tree`, {
+      tags: name === "deleted" ? "ci" : "full",
+    }, async () => {
+      const top = temporaryFolder("lost");
+      const hub = await serve(join(top, "data"), await freePort());
+      const writer = await client(hub.url);
+      await writer.create("/count", "0");
+      damage(join(top, "data"));
+      const damagedAt = performance.now();
+      let acknowledged = 0;
+      while (
+        await writer.set("/count", `${acknowledged + 1}`, { timeoutMs: 1_000 }).catch(ignore)
+      ) {
+        acknowledged++;
+        expect(performance.now() - damagedAt).toBeLessThan(5_000);
+      }
+      await expectStatus(
+        hub.url,
+        1,
+        new RegExp(
+          `^error: .*data directory was deleted.*\n.*\n.*snapshot save rescue.snap --url ${hub.url}\n`,
         ),
-      ).toMatchObject({ code: 0 });
-    },
-  );
-});
+      );
+      expect((await fetch(`${hub.page}/readyz`)).status).toBe(503);
+      // A write that was only slow also ends the loop.
+      await expect(writer.create("/late", "", { timeoutMs: 1_000 })).rejects.toThrow();
+      const [file, restored] = [join(top, "rescue.snap"), join(top, "restored")];
+      expect(await copse(hub.url, "snapshot", "save", file)).toMatchObject({ code: 0 });
+      hub.process.child.kill("SIGTERM");
+      expect(await copseOffline("snapshot", "restore", file, "--data", restored)).toMatchObject({
+        code: 0,
+      });
+      const reader = await client((await serve(restored, await freePort())).url);
+      expect(Number((await reader.get("/count")).data)).toBeGreaterThanOrEqual(acknowledged);
+      expect(await hub.process.exited).toBe(0);
+    });
 
-for (const at of [0, 2])
-  (at === 2 ? it : long)(
-    `names the wrong peer secret of member ${at + 1}, and its second hub`,
-    async () => {
-      const secret = (letter: string): string[] => {
-        const file = join(temporaryFolder("secret"), "secret");
-        writeFileSync(file, letter.repeat(40), { mode: 0o600 });
-        return ["--peer-secret-file", file];
-      };
-      const ensemble = await EnsembleProcesses.start(3, { flags: secret("a") });
-      const [odd, { url }] = [ensemble.members[at]!, ensemble.members[1]!];
-      await odd.process.kill9();
-      await expectStatus(url, 1, /is down\n/);
-      ensemble.flagsOf = () => secret("b");
-      await ensemble.restart(odd);
+  it("of the leader moves its clients and the lead, and all three can still be saved", {
+    tags: "full",
+  }, async () => {
+    const ensemble = await EnsembleProcesses.start(3);
+    const [lost, other] = [await ensemble.leader(), await ensemble.follower()];
+    const writer = await client(lost.url);
+    // Answers come in order, so after this one the client has learned the other members' URLs.
+    await writer.create("/before");
+    rmSync(lost.data, { recursive: true });
+    for (const { url } of [lost, other])
       await expectStatus(
         url,
         1,
-        new RegExp(`^error: Member ${odd.id} .*its secret does not match.*\n.*peerSecretFile`),
+        new RegExp(`Member ${lost.id} has lost its data.*\n  The other members have`),
       );
-      await odd.process.kill9();
-      const alone = (...flags: string[]) =>
-        serve(temporaryFolder("second"), odd.port, "--id", odd.id, ...secret("a"), ...flags);
-      for (const transport of transports) {
-        const deaf = await alone("--transport", transport);
-        await expectStatus(url, 1, new RegExp(`^error: Member ${odd.id} has become a second hub`));
-        await deaf.process.kill9();
-      }
-      const listening = await alone("--peer-listen", ensemble.peerAddress(odd.id));
-      await expectStatus(odd.url, 1, /has become a second hub: .*another cluster/);
-      await listening.process.kill9();
-      ensemble.flagsOf = () => secret("a");
-      await ensemble.restart(odd);
-      await expectStatus(url, 0, /tolerates 1 failure/);
-    },
-  );
+    await writer.create("/after");
+    expect((await writer.stats()).member).not.toBe(lost.id);
+    await until(async () => (await ensemble.leader()) !== lost);
+    rmSync(ensemble.folder, { recursive: true });
+    await expectStatus(other.url, 1, /snapshot save/);
+    for (const one of ensemble.members) if (one !== other) await one.process.kill9();
+    expect(
+      await copse(
+        other.url,
+        "--timeout",
+        "3s",
+        "snapshot",
+        "save",
+        join(temporaryFolder("saved"), "a.snap"),
+      ),
+    ).toMatchObject({ code: 0 });
+  });
+});
+
+for (const at of [0, 2])
+  it(`names the wrong peer secret of member ${at + 1}, and its second hub`, {
+    tags: at === 2 ? "ci" : "full",
+  }, async () => {
+    const secret = (letter: string): string[] => {
+      const file = join(temporaryFolder("secret"), "secret");
+      writeFileSync(file, letter.repeat(40), { mode: 0o600 });
+      return ["--peer-secret-file", file];
+    };
+    const ensemble = await EnsembleProcesses.start(3, { flags: secret("a") });
+    const [odd, { url }] = [ensemble.members[at]!, ensemble.members[1]!];
+    await odd.process.kill9();
+    await expectStatus(url, 1, /is down\n/);
+    ensemble.flagsOf = () => secret("b");
+    await ensemble.restart(odd);
+    await expectStatus(
+      url,
+      1,
+      new RegExp(`^error: Member ${odd.id} .*its secret does not match.*\n.*peerSecretFile`),
+    );
+    await odd.process.kill9();
+    const alone = (...flags: string[]) =>
+      serve(temporaryFolder("second"), odd.port, "--id", odd.id, ...secret("a"), ...flags);
+    for (const transport of transports) {
+      const deaf = await alone("--transport", transport);
+      await expectStatus(url, 1, new RegExp(`^error: Member ${odd.id} has become a second hub`));
+      await deaf.process.kill9();
+    }
+    const listening = await alone("--peer-listen", ensemble.peerAddress(odd.id));
+    await expectStatus(odd.url, 1, /has become a second hub: .*another cluster/);
+    await listening.process.kill9();
+    ensemble.flagsOf = () => secret("a");
+    await ensemble.restart(odd);
+    await expectStatus(url, 0, /tolerates 1 failure/);
+  });
 
 it("reaches a member without free connections, which refuses other clients", async () => {
   const flags = [...EnsembleProcesses.config({ budgets: { connections: 3 } }), ...oneProcess];
@@ -281,13 +279,13 @@ it("[I9] notes outsiders, revoked tokens and old logins, but fails for our own p
   );
 });
 
-long("fails once the token of a single running worker has expired", async () => {
+it("fails once the token of a single running worker has expired", { tags: "full" }, async () => {
   const { config, url, token } = await startShop();
   await client(url, { token: await token("billing", "worker", 3_000) });
   await expectStatus(config, 1, /^error: The token hub:billing .*has expired/);
 });
 
-long("names an issuer that can't be reached, and backups that fail", async () => {
+it("names an issuer that can't be reached, and backups that fail", { tags: "full" }, async () => {
   const { config, url, customers } = await startShop();
   const token = await customers.token();
   await customers.stop();
@@ -332,7 +330,7 @@ it("notes one tab of 21 that rejects a value, but fails for all tabs, or for one
   await expectStatus(config, 1, /^error: .* 20 of 20 /);
 });
 
-long("notes a deploy of 24 clients that don't close their sessions", async () => {
+it("notes a deploy of 24 clients that don't close their sessions", { tags: "full" }, async () => {
   const { config, url, token } = await startShop();
   const credential = await token("web");
   for (let count = 0; count < 24; count++) {
@@ -344,31 +342,30 @@ long("notes a deploy of 24 clients that don't close their sessions", async () =>
   await expectStatus(config, 0, /^note: Over a tenth of all sessions/);
 });
 
-long(
-  "notes hand-overs and planned restarts, but fails for leaders that keep freezing",
-  async () => {
-    const ensemble = await EnsembleProcesses.start(3);
-    const { url } = ensemble.members[0]!;
-    for (let count = 0; count < 4; count++) await copse(url, "member", "hand-over");
+it("notes hand-overs and planned restarts, but fails for leaders that keep freezing", {
+  tags: "full",
+}, async () => {
+  const ensemble = await EnsembleProcesses.start(3);
+  const { url } = ensemble.members[0]!;
+  for (let count = 0; count < 4; count++) await copse(url, "member", "hand-over");
+  await expectStatus(url, 0, /^note: The leader has changed/);
+  const restarted = ensemble.members[2]!;
+  for (let count = 0; count < 4; count++) {
+    await copse(url, "member", "hand-over", restarted.id);
+    restarted.process.child.kill("SIGTERM");
+    await restarted.process.exited;
+    await ensemble.restart(restarted);
     await expectStatus(url, 0, /^note: The leader has changed/);
-    const restarted = ensemble.members[2]!;
-    for (let count = 0; count < 4; count++) {
-      await copse(url, "member", "hand-over", restarted.id);
-      restarted.process.child.kill("SIGTERM");
-      await restarted.process.exited;
-      await ensemble.restart(restarted);
-      await expectStatus(url, 0, /^note: The leader has changed/);
-    }
-    for (let count = 0; count < 4; count++) {
-      const [leader, follower] = [await ensemble.leader(), await ensemble.follower()];
-      leader.process.child.kill("SIGSTOP");
-      await copse(follower.url, "create", `/${count}`);
-      leader.process.child.kill("SIGCONT");
-      await until(async () => (await ensemble.leader()) !== leader);
-    }
-    await expectStatus(url, 1, /^warning: The leader has changed/m);
-  },
-);
+  }
+  for (let count = 0; count < 4; count++) {
+    const [leader, follower] = [await ensemble.leader(), await ensemble.follower()];
+    leader.process.child.kill("SIGSTOP");
+    await copse(follower.url, "create", `/${count}`);
+    leader.process.child.kill("SIGCONT");
+    await until(async () => (await ensemble.leader()) !== leader);
+  }
+  await expectStatus(url, 1, /^warning: The leader has changed/m);
+});
 
 it("asks the folder's other members if its own is down, unless a URL is given", async () => {
   const top = join(temporaryFolder("status"), "hub");

@@ -1,4 +1,6 @@
 /** A stopping hub moves its clients to other members, and informs systemd. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { connect } from "node:net";

@@ -1,4 +1,6 @@
 /** The system clock changes while a hub runs, simulated by libfaketime. */
+// @module-tag ci
+
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";

@@ -1,4 +1,5 @@
-/** Export of large values. `transfer.full` has the properties of znodes. */
+/** Export of large values. `transfer-properties` has the properties of znodes. */
+// @module-tag ci
 
 import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";

@@ -1,4 +1,6 @@
 /** Settings from variables, and the secret that stands in for the folder of `init`. */
+// @module-tag ci
+
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +11,6 @@ import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
 import { bundleCommit, previousCommit } from "../../support/older-build.ts";
 import { command, freePort, killAll, Process, until } from "../../support/processes.ts";
-import { long } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -44,7 +45,9 @@ async function place() {
 }
 
 for (const edges of ["0", "1"])
-  (edges === "0" ? it : long)(`the secret gives roles and rules, with ${edges} edges`, async () => {
+  it(`the secret gives roles and rules, with ${edges} edges`, {
+    tags: edges === "0" ? "ci" : "full",
+  }, async () => {
     const { cwd, listen, url, run, serve, get } = await place();
     const hub = await serve({ EDGES: edges, ADVERTISE: "wss://a.example.com", LOG_LEVEL: "trace" });
     const token = await run("token create billing --role worker", { SECRET: ` ${secret}\n` });
@@ -106,7 +109,9 @@ it("without the secret, the image's command ignores PORT and stays on loopback",
   expect((await hub.printed(/copse: (\w+)/))[1]).toBe("COPSE_HUB_ADMIN_LISTEN");
 });
 
-long("flags override variables, variables the file, and the file the secret", async () => {
+it("flags override variables, variables the file, and the file the secret", {
+  tags: "full",
+}, async () => {
   const { cwd, url, serve } = await place();
   const file = {
     listen: "none",
@@ -141,7 +146,9 @@ it("an origin without a scheme stops the start if it comes from a variable", asy
   expect(await hub.exited).toBe(2);
 });
 
-long("a wrong value stops the start, and names its variable but no secret", async () => {
+it("a wrong value stops the start, and names its variable but no secret", {
+  tags: "full",
+}, async () => {
   const { start } = await place();
   const wrong: HubVariables[] = [
     ...[
@@ -174,7 +181,9 @@ long("a wrong value stops the start, and names its variable but no secret", asyn
   }
 });
 
-long("commands use the secret unless they have a credential, or need a folder", async () => {
+it("commands use the secret unless they have a credential, or need a folder", {
+  tags: "full",
+}, async () => {
   const { cwd, start, run, serve, get } = await place();
   writeFileSync(join(cwd, "secret"), `${secret}\n`);
   await serve({ SECRET: "", SECRET_FILE: "secret", PRIVATE: "yes" });
@@ -193,7 +202,7 @@ long("commands use the secret unless they have a credential, or need a folder", 
   expect(await run("dev --port 0 -- env", { LIMITS: "wrong" })).not.toContain(secret);
 });
 
-long("three rolling restarts rotate the secret, and cost no lock", async () => {
+it("three rolling restarts rotate the secret, and cost no lock", { tags: "full" }, async () => {
   const places = [await place(), await place(), await place()];
   const peers = await Promise.all(places.map(async () => `127.0.0.1:${await freePort()}`));
   const list = peers.map((peer, at) => `${at + 1}=${peer}`).join();

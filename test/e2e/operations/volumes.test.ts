@@ -1,4 +1,6 @@
 /** Data directories and folders that another user owns, or that are away for a while. */
+// @module-tag ci
+
 import { execSync } from "node:child_process";
 import {
   chmodSync,

@@ -3,6 +3,7 @@
  *
  * The hubs trust a proxy at 127.0.0.1, so that a test can use any address.
  */
+// @module-tag ci
 
 import { connect as dial } from "node:net";
 import { hashPassword } from "@copse/server";
@@ -19,7 +20,6 @@ import {
 import { command, freePort, killAll, Process, serve } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
 import { frame, upgraded } from "../../support/raw-socket.ts";
-import { long } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 
 const hubs: Hub[] = [];
@@ -211,7 +211,9 @@ describe("a connection", () => {
       expect((await quiet.ask({ op: "exists", path: "/" }))["error"]).toBeUndefined();
     });
 
-    long(`is closed if it sends endless frames without a request (${transport})`, async () => {
+    it(`is closed if it sends endless frames without a request (${transport})`, {
+      tags: "full",
+    }, async () => {
       const hub = await behindProxy({ uws: transport === "uws" ? await nativeUws() : null });
       const [text, ping, pong] = [1, 9, 10];
       for (const one of [
@@ -298,7 +300,9 @@ describe("behind a proxy", () => {
 });
 
 describe("plain HTTP sockets", () => {
-  long("[C13] count for their address, and are closed if they don't read answers", async () => {
+  it("[C13] count for their address, and are closed if they don't read answers", {
+    tags: "full",
+  }, async () => {
     const data = temporaryFolder("plain");
     const flags = [
       "--log-level",
@@ -451,7 +455,9 @@ describe("an operator's port", () => {
     expect(await client.ask({ op: "exists", path: "/" })).toHaveProperty("stat");
   });
 
-  long("sends frequent callers no text that is older than their request", async () => {
+  it("sends frequent callers no text that is older than their request", {
+    tags: "full",
+  }, async () => {
     const hub = await startHub();
     hubs.push(hub);
     const client = await RawClient.connect(hub.url, { timeout: 120_000 });

@@ -1,4 +1,6 @@
 /** What one visitor does with many connections or questions does not take the hub from others. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { constants, deflateRawSync } from "node:zlib";
 import { afterEach, describe, expect, it } from "vitest";

@@ -4,6 +4,7 @@
  *
  * The hub has a small heap, which uncounted memory would exhaust.
  */
+// @module-tag ci
 
 import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
@@ -13,7 +14,6 @@ import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { killAll, serve } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
 import { frame, upgraded } from "../../support/raw-socket.ts";
-import { isFull, long } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 import { expectServed, heapMiB, MiB, small } from "../small-hub.ts";
 
@@ -31,7 +31,9 @@ function refusalOf(client: RawClient, id: number): Promise<unknown> {
 }
 
 describe("requests after a connect that waits", () => {
-  long("count with their received size, and close the connection past its limit", async () => {
+  it("count with their received size, and close the connection past its limit", {
+    tags: "full",
+  }, async () => {
     // As objects, they would take twice the heap.
     const world = await small({ limits: { receivedBytes: 16 * MiB } });
     const padding = "[".repeat(20).concat("]".repeat(20)).concat(",").repeat(6_000).slice(0, -1);
@@ -102,7 +104,9 @@ describe("a reply", () => {
     await expectServed(world);
   });
 
-  long("[C13] [C15] waits a limited time for a reader, which is then closed", async () => {
+  it("[C13] [C15] waits a limited time for a reader, which is then closed", {
+    tags: "full",
+  }, async () => {
     const world = await small({ budgets: { unsentBytes: 32 * MiB, stallMs: 6_000 } });
     await world.witness.ask({ op: "create", path: "/large", data: "x".repeat(MiB) });
     const readers = await Promise.all(
@@ -142,8 +146,9 @@ describe("a reply", () => {
       asked: { op: "subscribe", path: "/large/value", scope: "node", data: true },
     },
   ];
-  it.each(isFull ? requests : [])(
+  it.each(requests)(
     "[C13] of $name is not sent to many clients that don't read, however small their requests are",
+    { tags: "full" },
     async ({ names, asked }) => {
       const world = await small({ budgets: { unsentBytes: 32 * MiB, stallMs: 6_000 } });
       await world.witness.ask({ op: "create", path: "/large" });
@@ -180,7 +185,7 @@ describe("a reply", () => {
     },
   );
 
-  long("that waits for room does not show later writes", async () => {
+  it("that waits for room does not show later writes", { tags: "full" }, async () => {
     const world = await small({ budgets: { unsentBytes: 8 * MiB, stallMs: 1_000 } });
     const data = "x".repeat(MiB);
     await world.witness.ask({ op: "create", path: "/large", data });

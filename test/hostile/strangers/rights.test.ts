@@ -2,6 +2,8 @@
  * The rights of unknown clients, on a hub that is reachable behind a page of another origin or a
  * proxy.
  */
+// @module-tag ci
+
 import { writeFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";

@@ -1,4 +1,6 @@
 /** Incomplete frames and unread answers count as memory of their client. */
+// @module-tag ci
+
 import { once } from "node:events";
 import { createConnection, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";

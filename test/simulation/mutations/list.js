@@ -514,7 +514,7 @@ export const mutations = [
     name: "M38",
     what: "the last write that is found counts, durable or not",
     // None of 800 seeds finds it.
-    foundBy: "test/contracts/disk.test.ts",
+    foundBy: "test/contracts/ports/disk.test.ts",
     patches: [
       {
         file: "packages/log/src/recovery.ts",

@@ -1,4 +1,6 @@
 /** The simulator catches each known bug. CI tries a fixed sample, and `test:full` tries all. */
+// @module-tag ci
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

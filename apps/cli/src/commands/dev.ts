@@ -12,7 +12,7 @@ import { exitCode, UsageError } from "../exit-code.ts";
 import { listFolder } from "../folders/folder-listing.ts";
 import { SavedFiles } from "../folders/saved-files.ts";
 import { type AppHub, isInUse, startAppHub } from "../serving/app-hub.ts";
-import { announceDevHub } from "../serving/dev-address.ts";
+import { announceDevHub } from "../settings/dev-address.ts";
 import { portDefault } from "../setup/hub-plan.ts";
 import { supervise } from "../supervising/supervision.ts";
 import { interruptSignal, print } from "../terminal/terminal.ts";

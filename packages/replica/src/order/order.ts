@@ -1,10 +1,11 @@
 /**
  * The port to the ordering engine: raft, or an external one.
  *
- * Contract (test/contracts/order). Every member receives each proposed entry with a time, in the
- * same order. A proposal may be lost or delivered twice; its author repeats it if it seems lost. A
- * barrier is confirmed when this member has every entry that was committed anywhere at its request,
- * and the coordinator has marked its sessions as active. Events are never delivered within a call.
+ * Contract (test/contracts/ports/order). Every member receives each proposed entry with a time, in
+ * the same order. A proposal may be lost or delivered twice; its author repeats it if it seems
+ * lost. A barrier is confirmed when this member has every entry that was committed anywhere at its
+ * request, and the coordinator has marked its sessions as active. Events are never delivered within
+ * a call.
  */
 import type { Configuration, Payload } from "@copse/raft";
 

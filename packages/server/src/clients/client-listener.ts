@@ -1,7 +1,7 @@
 /**
  * The contract of the two transports for clients, `ws` and uWebSockets.js
- * (test/contracts/listener). A connection is `opened` before its first frame, and `closed` once, as
- * its last input. Frames keep their order.
+ * (test/contracts/ports/listener). A connection is `opened` before its first frame, and `closed`
+ * once, as its last input. Frames keep their order.
  */
 
 import type { Limits } from "@copse/protocol";

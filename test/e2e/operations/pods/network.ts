@@ -7,8 +7,7 @@ import { execFileSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { connect, createServer } from "node:net";
 
-if (process.pid !== 1)
-  throw new Error("containers.full.timed.test.ts starts this in new namespaces");
+if (process.pid !== 1) throw new Error("containers.timed.test.ts starts this in new namespaces");
 
 export const gateway = "10.77.0.1";
 const serviceAddress = "10.77.0.10";

@@ -1,4 +1,4 @@
-/** The scenes of containers.full.timed.test.ts. Arguments: a scene, and the previous release. */
+/** The scenes of containers.timed.test.ts. Arguments: a scene, and the previous release. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

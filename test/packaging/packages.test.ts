@@ -1,0 +1,334 @@
+/**
+ * The published packages work in an empty folder, in each version of Node and in a page without a
+ * bundler.
+ */
+// @module-tag ci
+
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
+import { publint } from "publint";
+import { formatMessage } from "publint/utils";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
+import { metric } from "../support/ensemble.ts";
+import { identityFile, pastedFrom } from "../support/guide-code.ts";
+import { startHub, temporaryFolder } from "../support/hub.ts";
+import { serveFolder, serveModulePage } from "../support/module-page.ts";
+import { expectNotices } from "../support/notices.ts";
+import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
+import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
+import { recipeModules } from "../support/recipe-modules.ts";
+import { helpPageIn } from "../support/user-project.ts";
+
+const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+const names = [
+  "protocol",
+  "buffers",
+  "raft",
+  "tree",
+  "log",
+  "client",
+  "schemas",
+  "replica",
+  "recipes",
+  "etcd",
+  "server",
+  "react",
+  "openfeature",
+  "testing",
+  "hub",
+];
+const folders = [...names.map((name) => join(root, "packages", name)), join(root, "apps/cli")];
+
+const folder = temporaryFolder("packaging");
+const packs = join(folder, "packs");
+const installed = join(folder, "installed");
+beforeAll(() => {
+  packInto(packs);
+});
+afterAll(() => {
+  killAll();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+it("each of our tarballs has our licence and all notices", () => {
+  const ours = readdirSync(packs).filter((name) => name.startsWith("copse-"));
+  expect(ours).toEqual(
+    expect.arrayContaining([`copse-${version}.tgz`, `copse-cli-${version}.tgz`]),
+  );
+  for (const name of ours)
+    expectNotices(
+      (file) => String(execFileSync("tar", ["-xzOf", join(packs, name), `package/${file}`])),
+      name.startsWith("copse-cli-") ? "dist" : undefined,
+    );
+});
+
+describe("each public package", () => {
+  it.each(folders)("%s passes publint, and its types are found like its code", async (pkgDir) => {
+    const { name, sideEffects } = JSON.parse(
+      readFileSync(join(pkgDir, "package.json"), "utf8"),
+    ) as { name: string; sideEffects?: boolean };
+    const tarball = new Uint8Array(
+      readFileSync(join(packs, `${name.slice(1).replace("/", "-")}-${version}.tgz`)),
+    );
+    const { messages, pkg } = await publint({
+      pack: { tarball: tarball.buffer },
+      level: "warning",
+    });
+    expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
+    if (name === "@copse/cli") return;
+    expect(sideEffects).toBe(false);
+    const result = await checkPackage(createPackageFromTarballData(tarball));
+    // Only ECMAScript modules are published, and `require` needs a Node that supports them.
+    const problems = result.types === false ? ["no types"] : result.problems;
+    const ours = problems.filter(
+      (problem) =>
+        typeof problem === "string" ||
+        (problem.kind !== "CJSResolvesToESM" &&
+          !("resolutionKind" in problem && problem.resolutionKind === "node16-cjs")),
+    );
+    expect(ours).toEqual([]);
+  });
+});
+
+describe("installed in an empty folder", () => {
+  let hub: ServedHub;
+
+  beforeAll(async () => {
+    installPacks(installed, packs, [
+      "immer@11",
+      "@verrou/core@0.5",
+      "@opentelemetry/api@1",
+      "@openfeature/server-sdk@1",
+      "@openfeature/web-sdk@1",
+      "@types/react@19",
+      ...["tsx@4", "zod@4", "jose@6", "node-cron@4", "@openfeature/core@1"],
+    ]);
+    cpSync(join(import.meta.dirname, "suite.js"), join(installed, "suite.js"));
+    writeFileSync(
+      join(installed, "run.js"),
+      'import { runSuite } from "./suite.js";\nconsole.log((await runSuite(process.argv[2])).length, process.version);\n',
+    );
+    const port = await freePort();
+    // A process group, because npx leaves the server running when it is killed alone.
+    const ownGroup = { cwd: installed, detached: true };
+    const served = new Process(
+      "npx",
+      ["copse", "serve", "--listen", `127.0.0.1:${port}`, "--data", "data"],
+      ownGroup,
+    );
+    await served.printed(/ws:\/\/\S+/);
+    hub = {
+      process: served,
+      url: `ws://127.0.0.1:${port}`,
+      page: `http://127.0.0.1:${port}`,
+    } as ServedHub;
+  });
+
+  afterAll(() => void process.kill(-hub.process.child.pid!, "SIGKILL"));
+
+  it("the command serves clients and the inspector", async () => {
+    expect((await fetch(hub.page)).headers.get("content-type")).toMatch("text/html");
+    const got = new Process("npx", ["copse", "--url", hub.url, "create", "/here", "1"], {
+      cwd: installed,
+    });
+    expect([await got.exited, got.out.trim()]).toEqual([0, "/here"]);
+  });
+
+  it("uses ws if uWebSockets.js is not installed, and reports it if uWebSockets.js was requested", async () => {
+    expect(await (await fetch(`${hub.page}/metrics`)).text()).toContain(
+      'copse_transport{transport="ws"} 1',
+    );
+    const asked = new Process(
+      "npx",
+      ["copse", "serve", "--transport", "uws", "--listen", "127.0.0.1:0", "--data", "other"],
+      {
+        cwd: installed,
+      },
+    );
+    expect(await asked.exited).toBe(2);
+    expect(asked.err).toContain("uWebSockets.js is not installed; auto and ws use ws");
+    for (const pack of folders)
+      expect(readFileSync(join(pack, "package.json"), "utf8")).not.toContain("uWebSockets");
+  });
+
+  it("compiles with checks of all declarations and the library of ES2023", () => {
+    const options = {
+      target: "es2022",
+      lib: ["ES2023", "DOM"],
+      module: "nodenext",
+      strict: true,
+      skipLibCheck: false,
+      noEmit: true,
+      types: [],
+    };
+    writeFileSync(
+      join(installed, "tsconfig.json"),
+      JSON.stringify({ compilerOptions: options, files: ["all.mts"] }),
+    );
+    const paths = [
+      "client",
+      "client/file-cache",
+      "client/immer",
+      "client/opentelemetry",
+      "client/path",
+      "client/reader",
+      "client/process",
+      "client/sealed",
+      "client/server",
+      "client/subtree",
+      "client/subtree-restore",
+      "client/subtree-text",
+      "client/tabs",
+      "openfeature/web",
+      "react",
+      "testing",
+    ].concat(recipeModules.map((path) => `recipes/${path.slice(2)}`));
+    writeFileSync(
+      join(installed, "all.mts"),
+      paths.map((path, at) => `export type * as m${at} from "@copse/${path}";\n`).join(""),
+    );
+    const { status, stdout } = spawnSync(join(root, "test/node_modules/.bin/tsc"), ["-p", "."], {
+      cwd: installed,
+      encoding: "utf8",
+    });
+    expect([status, stdout]).toEqual([0, ""]);
+  });
+
+  it("contains no files of the build itself, and source maps with existing sources", () => {
+    const packages = join(installed, "node_modules/@copse");
+    const files = readdirSync(packages, { recursive: true, encoding: "utf8" }).filter(
+      (file) => !file.includes("node_modules"),
+    );
+    expect(files.filter((file) => file.endsWith(".tsbuildinfo"))).toEqual([]);
+    const maps = files.filter((file) => /^(client|recipes|server)\/dist\/.*\.map$/.test(file));
+    expect(maps.length).toBeGreaterThan(40);
+    for (const map of maps) {
+      const { sources } = JSON.parse(readFileSync(join(packages, map), "utf8")) as {
+        sources: string[];
+      };
+      for (const source of sources)
+        expect(existsSync(join(packages, map, "..", source)), `${map}: ${source}`).toBe(true);
+    }
+  });
+
+  it("contains the page that errors refer to", async () => {
+    expect(await helpPageIn(installed)).toContain("### NO_NODE");
+  });
+
+  it("the command knows its heap limit", async () => {
+    const port = await freePort();
+    const command = ["node_modules/.bin/copse", "serve", "--listen", `127.0.0.1:${port}`];
+    const served = new Process(
+      process.execPath,
+      ["--max-old-space-size=200", ...command, "--data", "limited"],
+      { cwd: installed },
+    );
+    await served.printed(/ws:\/\/\S+/);
+    expect(await metric(port, "copse_heap_limit_bytes")).toBe(200 * 1_048_576);
+    served.child.kill("SIGTERM");
+    expect(await served.exited).toBe(0);
+  });
+
+  it("client and recipes pass the suite in Node", async () => {
+    const run = new Process(process.execPath, ["run.js", hub.url], { cwd: installed });
+    expect([await run.exited, run.out.trim(), run.err]).toEqual([
+      0,
+      `${checksInSuite} ${process.version}`,
+      "",
+    ]);
+  });
+
+  it("and in a page, unbundled, through an import map", async () => {
+    const script =
+      'import { runSuite } from "/suite/suite.js"; window.suite = () => runSuite(new URL(location).searchParams.get("hub"));';
+    const page = await serveModulePage(script, installed);
+    const browser = await launch();
+    const opened = await openPage(browser, `${page.url}/page?hub=${encodeURIComponent(hub.url)}`);
+    await opened.page.waitForFunction("window.suite !== undefined");
+    const done = await opened.page.evaluate("window.suite()");
+    expect(done).toHaveLength(checksInSuite);
+    expectNoComplaints(opened);
+    await browser.close();
+    await page.close();
+  });
+
+  it("and in a page with the import map of the guide", async () => {
+    const guide = readFileSync(join(root, "apps/docs/install.md"), "utf8");
+    const map = /```html\n([\s\S]*?)```/.exec(guide)?.[1] ?? "";
+    const script = `import { connect } from "copse/client"; import { withLock } from "copse/recipes/lock.js"; import { group } from "@copse/recipes/group.js";
+      import { defineFlags, flagValue } from "copse/openfeature/values";
+      const copse = await connect(new URL(location).searchParams.get("hub"));
+      const member = await group(copse, "/guide").join();
+      await copse.create("/guide-flags", '{"word":"locked"}');
+      const { value } = await copse.get(defineFlags("/guide-flags"));
+      document.body.textContent = await withLock(copse, "/guide-lock", {}, async () => flagValue(value, "word", ""));
+      await member.close(); await copse.close();`;
+    const page = await serveFolder(
+      installed,
+      `<!doctype html><link rel="icon" href="data:,">${map}<body><script type="module">${script}</script>`,
+    );
+    const browser = await launch();
+    const opened = await openPage(browser, `${page.url}/?hub=${encodeURIComponent(hub.url)}`);
+    await opened.page.getByText("locked", { exact: true }).waitFor();
+    expectNoComplaints(opened);
+    await browser.close();
+    await page.close();
+  });
+
+  it("the code of the README and the guide runs as pasted", async () => {
+    // Their programs need a browser or never end, so test/guide runs them in their own way.
+    const elsewhere = /^(start|pages|examples|operating\/access)\.md/;
+    const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
+      .filter(
+        (name) =>
+          name.endsWith(".md") && !/node_modules|^reference/.test(name) && !elsewhere.test(name),
+      )
+      .map((name) => `apps/docs/${name}`);
+    let count = 0;
+    // Each start of tsx takes a second, and test/guide runs the same blocks.
+    for (const page of ["README.md", ...pages]) {
+      const text = readFileSync(join(root, page), "utf8");
+      const language = pastedFrom(text, "ts", "") === null ? "js" : "ts";
+      if (pastedFrom(text, language, "") === null) continue;
+      const fresh = await startHub({ identityFile: identityFile() });
+      const file = `page.m${language}`;
+      // The README's program follows its value until Ctrl-C.
+      const end = page === "README.md" ? "\nreader.close();" : "";
+      writeFileSync(join(installed, file), pastedFrom(text, language, fresh.url) + end);
+      const [program = "", ...args] = language === "js" ? ["node", file] : ["npx", "tsx", file];
+      const run = new Process(program, args, { cwd: installed });
+      expect([page, await run.exited, run.err]).toEqual([page, 0, ""]);
+      await fresh.destroy();
+      count++;
+    }
+    expect(count).toBeGreaterThanOrEqual(25);
+  });
+
+  it("CommonJS can require both names, and gets the same classes", async () => {
+    const same = 'require("copse/client").CopseError === require("@copse/client").CopseError';
+    const script = `console.log(${same}, typeof require("copse/recipes/lock").withLock)`;
+    const run = new Process(process.execPath, ["--eval", script], { cwd: installed });
+    expect([await run.exited, run.out]).toEqual([0, "true function\n"]);
+  });
+
+  it("a user's test runs on @copse/testing, without waiting for a session's timeout", async () => {
+    const script = `
+      import { lock } from "@copse/recipes/lock";
+      import { testEnsemble } from "@copse/testing";
+      const ensemble = await testEnsemble({ members: 3 });
+      const [a, b] = [await ensemble.connect(), await ensemble.connect()];
+      const from = performance.now();
+      const held = await lock(a, "/lock");
+      const next = lock(b, "/lock");
+      await ensemble.expireSession(a);
+      console.log(held.signal.aborted, (await next).token > held.token, performance.now() - from < 30_000);
+      await ensemble.close();
+    `;
+    writeFileSync(join(installed, "own.js"), script);
+    const run = new Process(process.execPath, ["own.js"], { cwd: installed });
+    expect([await run.exited, run.out, run.err]).toEqual([0, "true true true\n", ""]);
+  });
+});
