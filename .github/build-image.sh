@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 image=copse:$1
-version=$(node --print 'require("./apps/cli/package.json").version')
+version=$(node --print 'require("./package.json").version')
 docker build --file apps/operations/container/Containerfile --platform "linux/$1" --tag "$image" \
   --label "org.opencontainers.image.source=https://github.com/$GITHUB_REPOSITORY" \
   --label "org.opencontainers.image.version=$version" .

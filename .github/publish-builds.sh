@@ -3,8 +3,8 @@
 # on GitHub with the executable. It does nothing if that release exists.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-version=$(node --print 'require("./apps/cli/package.json").version')
-release=@copse/cli@$version
+version=$(node --print 'require("./package.json").version')
+release=v$version
 if gh release view "$release" >/dev/null 2>&1; then exit 0; fi
 
 image=ghcr.io/${GITHUB_REPOSITORY,,}

@@ -1,7 +1,7 @@
-/** `npm run check`: installs, compiles, and checks format, lint and types, or only `--types`. */
+/** `npm run check`: installs, builds the library, and checks format, lint and types. */
 import { prepare } from "./bootstrap.js";
 import { runChecks } from "./checks.js";
 
 prepare("all", "compiled");
-const { failed } = runChecks(process.argv.includes("--types") ? "types" : "all");
+const { failed } = runChecks();
 process.exit(failed.length === 0 ? 0 : 1);

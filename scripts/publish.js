@@ -1,6 +1,5 @@
 /**
- * `npm run publish-packages`: publishes the root as one package, under the name that `config` of
- * its manifest gives. It contains the parts, so they aren't published.
+ * `npm run release:publish`: publishes the root, under the name that `config` of its manifest gives.
  *
  * `--pack DIR` only writes the tarball, and `--from DIR` only publishes it, without installing
  * or running any dependency.
@@ -12,7 +11,6 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { prepare, root, run } from "./bootstrap.js";
-import { linkHelp } from "./help-link.js";
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const {
@@ -23,7 +21,7 @@ const {
 const [half, given, ...rest] = process.argv.slice(2);
 // Also npm's --dry-run must not end in a real publication.
 if (half !== undefined && (!["--pack", "--from"].includes(half) || !given || rest.length > 0)) {
-  console.error("Usage: npm run publish-packages -- [--pack DIR | --from DIR]");
+  console.error("Usage: npm run release:publish -- [--pack DIR | --from DIR]");
   process.exit(2);
 }
 const staged = mkdtempSync(join(tmpdir(), "copse-publish-"));
@@ -56,6 +54,5 @@ function packWhole() {
   for (const ofClone of ["private", "scripts", "config", "devDependencies", "packageManager"])
     delete published[ofClone];
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(published, null, 2)}\n`);
-  linkHelp(join(folder, "dist/client"), `https://unpkg.com/${name}@${version}/dist/client`);
   run("npm", ["pack", folder, "--pack-destination", tarballs], { quiet: true });
 }

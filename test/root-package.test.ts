@@ -1,12 +1,12 @@
 /** The root's manifest, for installations from git, agrees with those of the packages. */
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 
 type Table = Readonly<Record<string, string>>;
 interface Manifest {
-  readonly version: string;
+  readonly version?: string;
   readonly dependencies?: Table;
   readonly peerDependencies?: Table;
 }
@@ -20,8 +20,16 @@ const packages = [...exported, ...imported].map(
   (name) => JSON.parse(read(`packages/${name}/package.json`)) as Manifest,
 );
 
-it("has the version of the packages", () => {
-  expect(packages.map(({ version }) => version)).toEqual(packages.map(() => manifest.version));
+it("is the only manifest with a version", () => {
+  const others = globSync("{packages/*,apps/*,test}/package.json", { cwd: root });
+  expect(others.length).toBeGreaterThan(packages.length);
+  expect(others.filter((file) => "version" in JSON.parse(read(file)))).toEqual([]);
+});
+
+it("gives the built client its version, and nothing else of the manifest", () => {
+  const built = read("dist/package.json.js");
+  expect(built).toContain(`"${manifest.version}"`);
+  expect(built).not.toContain("scripts");
 });
 
 it("has the dependencies of the packages, in the versions of the workspace", () => {

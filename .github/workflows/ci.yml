@@ -39,7 +39,7 @@ jobs:
         run: sudo apt-get update && xargs -a .ci/packages sudo apt-get install --yes --no-install-recommends libcurator-recipes-java
       # Without root, so some tests are skipped. The nightly workflow runs them.
       - run: npm test
-      - run: npm run test:rest
+      - run: npm run test:ci
 
   windows:
     name: Windows

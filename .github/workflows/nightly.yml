@@ -95,4 +95,4 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      - run: npm run mutants -- packages/${{ matrix.package }}
+      - run: npm run test:mutants -- packages/${{ matrix.package }}

@@ -16,38 +16,21 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 5
     outputs:
-      publishes: ${{ steps.changesets.outputs.publishes }}
+      publishes: ${{ steps.version.outputs.publishes }}
     steps:
       - uses: actions/checkout@v6
-      - name: While there is a changeset, only the release's pull request is updated
-        id: changesets
+      - name: A version is published once, and its release on GitHub is the last step
+        id: version
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          pending=$(find .changeset -name '*.md' ! -name README.md)
-          if [ -z "$pending" ]; then echo publishes=true >> "$GITHUB_OUTPUT"; fi
+          version=$(jq --raw-output .version package.json)
+          if ! gh release view "v$version" >/dev/null; then echo publishes=true >> "$GITHUB_OUTPUT"; fi
 
   tests:
     needs: plan
     if: needs.plan.outputs.publishes == 'true'
     uses: ./.github/workflows/nightly.yml
-
-  version:
-    needs: plan
-    if: needs.plan.outputs.publishes != 'true'
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
-    permissions:
-      contents: write
-      pull-requests: write
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - run: npx --yes pnpm@12 install --frozen-lockfile
-      - name: Open the release's pull request
-        uses: changesets/action@v2
-        with:
-          version-script: npx --yes pnpm@12 version-packages
 
   build:
     needs: tests

@@ -12,7 +12,7 @@ import { createRequire } from "node:module";
 import { connect as connectTcp } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { documents } from "./documents.js";
 import { startCopse, startZooKeeper } from "./systems.js";
@@ -36,9 +36,9 @@ const packages = [
 
 const bundles = [
   {
-    name: "@copse/client",
+    name: "copse/client",
     platform: "browser",
-    code: 'export * from "@copse/client"',
+    code: 'export * from "copse/client"',
     from: join(root, "test"),
   },
   {
@@ -86,13 +86,11 @@ async function startProgram(program, args, port) {
 function systems(load) {
   return [
     {
-      name: "@copse/client",
+      name: "copse/client",
       isHere: true,
       start: (folder, port) => startCopse(join(root, "apps/cli/bin/copse.js"), 1, folder, port - 1),
       open: async (port) => {
-        const { connect } = await import(
-          pathToFileURL(join(root, "packages/client/dist/index.js")).href
-        );
+        const { connect } = await import("copse/client");
         const copse = await connect(`ws://127.0.0.1:${port}`);
         await copse.create("/x", value());
         return {

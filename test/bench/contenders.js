@@ -4,8 +4,8 @@
  *
  *   node contenders.js PORT,PORT,… COUNT
  */
-import { connect } from "@copse/client";
-import { lock } from "@copse/recipes/lock";
+import { connect } from "copse/client";
+import { lock } from "copse/recipes/lock";
 
 const ports = process.argv[2].split(",");
 let handOvers = 0;

@@ -9,8 +9,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";
-import { connect, hostPorts } from "@copse/client";
+import { connect, hostPorts } from "copse/client";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
+import { moduleOf } from "../support/module-of.js";
 import { documentOf } from "./documents.js";
 import { residentBytes } from "./memory.js";
 import { origin, pageSocket } from "./page-socket.js";
@@ -118,7 +119,7 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   }[system];
   let server = await start();
   const url = `${isSecure ? "wss" : "ws"}://127.0.0.1:${port + 1}`;
-  const client = command && join(command, "../../../../packages/client/dist/index.js");
+  const client = command && moduleOf("copse/client", command);
   const {
     call,
     end,

@@ -10,7 +10,7 @@
  */
 
 import { readFileSync } from "node:fs";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { documents } from "./documents.js";
 import { childrenOf, startCopse } from "./systems.js";
 

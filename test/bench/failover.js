@@ -5,13 +5,15 @@
  *
  * Argument: JSON with folder, command, firstPort, rounds, isSilent. Prints JSON. Times are in ms.
  */
+
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { moduleOf } from "../support/module-of.js";
 
 const { folder, command, firstPort, rounds, isSilent } = JSON.parse(process.argv[2]);
 // The clients notice a silent member, so they are of the same build as the hub.
-const { connect } = await import(join(command, "../../../../packages/client/dist/index.js"));
+const { connect } = await import(moduleOf("copse/client", command));
 const writers = 6;
 const ids = [1, 2, 3];
 const peers = ids.map((id) => `${id}=127.0.0.1:${firstPort + 100 + id}`).join(",");

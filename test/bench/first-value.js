@@ -17,8 +17,8 @@ const tripMs = 150;
 const follow = '.store(defineNode("/shop")).subscribe((value) => value && show(value));';
 const scripts = {
   fetch: 'fetch(hub + "/v1/znodes/shop").then((answer) => answer.json()).then(show);',
-  reader: `import { defineNode, openReader } from "@copse/client/reader"; openReader(hub)${follow}`,
-  open: `import { defineNode, open } from "@copse/client"; open(hub, { readOnly: true, allowClusterChange: true })${follow}`,
+  reader: `import { defineNode, openReader } from "copse/client/reader"; openReader(hub)${follow}`,
+  open: `import { defineNode, open } from "copse/client"; open(hub, { readOnly: true, allowClusterChange: true })${follow}`,
 };
 
 async function bundled(script) {

@@ -5,14 +5,17 @@
  *
  *   node fleet-load.js '{"build", "urls", "count", "timeoutMs", "arePages", "usesWs"}'
  */
+
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { moduleOf } from "../support/module-of.js";
 import { pageSocket } from "./page-socket.js";
 
 const { build, urls, count, timeoutMs, arePages, usesWs } = JSON.parse(process.argv[2]);
-const { connect, hostPorts } = await import(join(build, "packages/client/dist/index.js"));
-const { lock } = await import(join(build, "packages/recipes/dist/lock.js"));
+const command = join(build, "apps/cli/bin/copse.js");
+const { connect, hostPorts } = await import(moduleOf("copse/client", command));
+const { lock } = await import(moduleOf("copse/recipes/lock", command));
 const connectingAtOnce = 10;
 const figures = { lost: 0, dials: 0, moved: 0, away: 0, awayMsMax: 0, backAt: 0 };
 const arrivals = {};

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { leads } from "./lone.js";
 import { startCopse, startRedis, startZooKeeper } from "./systems.js";
 import { compare } from "./workers.js";

@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
-import { hostPorts } from "@copse/client";
-import { openReader } from "@copse/client/reader";
+import { hostPorts } from "copse/client";
+import { openReader } from "copse/client/reader";
 import { catalog } from "../support/catalog.js";
 import { startCache, startNginx } from "../support/shared-cache.js";
 

@@ -1,24 +1,24 @@
 /** Each case has its N, and a function that sets up `count` things and returns one change. */
 import { once } from "node:events";
-import { connect } from "@copse/client";
-import { changedBetween } from "@copse/client/history";
-import { liveValues } from "@copse/client/server";
-import { defineFlags, flagValue } from "@copse/openfeature/values";
-import { barrier } from "@copse/recipes/barrier";
-import { counter } from "@copse/recipes/counter";
-import { schedule } from "@copse/recipes/cron";
-import { doubleBarrier } from "@copse/recipes/double-barrier";
-import { election } from "@copse/recipes/election";
-import { group } from "@copse/recipes/group";
-import { lock } from "@copse/recipes/lock";
-import { own } from "@copse/recipes/own";
-import { presence } from "@copse/recipes/presence";
-import { readLock } from "@copse/recipes/read-write-lock";
-import { reservations } from "@copse/recipes/reservations";
-import { semaphore } from "@copse/recipes/semaphore";
-import { services } from "@copse/recipes/service";
-import { treeCache } from "@copse/recipes/tree-cache";
-import { workQueue } from "@copse/recipes/work-queue";
+import { connect } from "copse/client";
+import { changedBetween } from "copse/client/history";
+import { liveValues } from "copse/client/server";
+import { defineFlags, flagValue } from "copse/openfeature/values";
+import { barrier } from "copse/recipes/barrier";
+import { counter } from "copse/recipes/counter";
+import { schedule } from "copse/recipes/cron";
+import { doubleBarrier } from "copse/recipes/double-barrier";
+import { election } from "copse/recipes/election";
+import { group } from "copse/recipes/group";
+import { lock } from "copse/recipes/lock";
+import { own } from "copse/recipes/own";
+import { presence } from "copse/recipes/presence";
+import { readLock } from "copse/recipes/read-write-lock";
+import { reservations } from "copse/recipes/reservations";
+import { semaphore } from "copse/recipes/semaphore";
+import { services } from "copse/recipes/service";
+import { treeCache } from "copse/recipes/tree-cache";
+import { workQueue } from "copse/recipes/work-queue";
 
 const range = (length) => Array.from({ length }, (_, at) => at);
 /** Keeps handles reachable, so that the heap has them. */

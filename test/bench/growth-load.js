@@ -1,6 +1,6 @@
 /** Measures one case of `growth-cases.js` at one size, in a heap of its own, and prints JSON. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { growthCases } from "./growth-cases.js";
 
 const { url, token, name, count } = JSON.parse(process.argv[2]);

@@ -1,9 +1,9 @@
 /** Takes one lock with a timeout of 10 s, says so, and then fails as its parent tells it. */
 import { execSync } from "node:child_process";
 import { once } from "node:events";
-import { connect } from "@copse/client";
-import { bindToProcess } from "@copse/client/process";
-import { withLock } from "@copse/recipes/lock";
+import { connect } from "copse/client";
+import { bindToProcess } from "copse/client/process";
+import { withLock } from "copse/recipes/lock";
 import { peerLibraries } from "../support/peer-libraries.js";
 
 const { system, ports, key } = JSON.parse(process.argv[2]);

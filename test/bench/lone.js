@@ -3,7 +3,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { connect as dial } from "node:net";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { statusOf } from "./systems.js";
 
 const count = 2_000;

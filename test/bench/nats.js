@@ -13,7 +13,7 @@ import { Agent, request } from "node:http";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { WebSocket } from "ws";
 import { documents } from "./documents.js";
 import { accepts, cpuUs, startCopse, startNats } from "./systems.js";

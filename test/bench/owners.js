@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as after } from "node:timers/promises";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { initHub } from "../support/init-hub.js";
 import { cpuUs } from "./systems.js";
 

@@ -6,7 +6,7 @@
  */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { chromium } from "playwright";
 import { findChromium } from "../../scripts/chromium.js";
 

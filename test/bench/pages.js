@@ -9,7 +9,7 @@
 import { pageSocket } from "./page-socket.js";
 
 const { system, client, url, path, isReadOnly, isApart, pingMs } = JSON.parse(process.argv[2]);
-const { hostPorts, open } = await import(client ?? "@copse/client");
+const { hostPorts, open } = await import(client ?? "copse/client");
 /** Pages that connect at the same time. */
 const opening = 64;
 const sockets = [];

@@ -7,8 +7,8 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connect } from "@copse/client";
-import { lock, withLock } from "@copse/recipes/lock";
+import { connect } from "copse/client";
+import { lock, withLock } from "copse/recipes/lock";
 import { EtcdConnection, etcdRequests } from "./etcd-connection.js";
 import { pipelined } from "./pipeline.js";
 import { ZooKeeperConnection, zookeeperRequests } from "./zookeeper-connection.js";

@@ -1,8 +1,8 @@
 /** What discovery costs a caller: a choice among 500 instances, and its `fetch`. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { connect } from "@copse/client";
-import { services } from "@copse/recipes/service";
+import { connect } from "copse/client";
+import { services } from "copse/recipes/service";
 
 /** Many short rounds in turn, because the differences are smaller than the machine's drift. */
 const rounds = 41;

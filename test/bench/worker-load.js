@@ -3,17 +3,17 @@
  * message of its parent, so that systems take turns and stay warm.
  */
 
-import { createRequire } from "node:module";
+import { moduleOf } from "../support/module-of.js";
 import { peerLibraries } from "../support/peer-libraries.js";
 import { documents } from "./documents.js";
 import { zooKeeperSession } from "./zookeeper-session.js";
 
 const { kind, ports, command } = JSON.parse(process.argv[2]);
 // Each build of the hub is measured with its own client.
-const ofBuild = (name) => import(createRequire(command ?? import.meta.url).resolve(name));
-const { connect } = await ofBuild("@copse/client");
-const { withLock } = await ofBuild("@copse/recipes/lock");
-const { workQueue } = await ofBuild("@copse/recipes/work-queue");
+const ofBuild = (name) => import(moduleOf(name, command ?? undefined));
+const { connect } = await ofBuild("copse/client");
+const { withLock } = await ofBuild("copse/recipes/lock");
+const { workQueue } = await ofBuild("copse/recipes/work-queue");
 const data = documents(100);
 let keys = 0;
 const newKey = () => `/locks/${kind}-${keys++}`;
@@ -65,7 +65,7 @@ const kinds = {
     );
   },
   async reservation() {
-    const { reservations } = await ofBuild("@copse/recipes/reservations");
+    const { reservations } = await ofBuild("copse/recipes/reservations");
     const { take, release } = reservations(await hub(), "/reserved");
     return repeated(async () => {
       const key = `key-${keys++}`;

@@ -29,8 +29,8 @@ it.each([
   const proxy = Object.assign(new HttpProxy(hub.port), { upgrades: "refuse", isBuffering });
   const path = `/held-${isBuffering}`;
   const served = await serveModulePage(`
-    import { connect } from "@copse/client";
-    import { lock } from "@copse/recipes/lock";
+    import { connect } from "copse/client";
+    import { lock } from "copse/recipes/lock";
     const seen = [];
     const copse = await connect("ws://127.0.0.1:${await proxy.listen()}", { connectTimeoutMs: 30_000 });
     await copse.create("${path}", "0");
@@ -53,7 +53,7 @@ it.each([
 it("seven tabs share the six connections that a browser opens to a host", async () => {
   const proxy = Object.assign(new HttpProxy(hub.port), { upgrades: "refuse" });
   const served = await serveModulePage(`
-    import { connect } from "@copse/client";
+    import { connect } from "copse/client";
     const seen = [];
     const copse = await connect("ws://127.0.0.1:${await proxy.listen()}", { connectTimeoutMs: 30_000 });
     copse.store("/tabs").subscribe((value) => seen.push(value));

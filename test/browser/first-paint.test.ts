@@ -25,7 +25,7 @@ async function visit(speed: HubSpeed, code: string, html = "") {
   if (speed === "slow") line.delayMs = 200;
   if (speed === "dead") line.cut();
   const script = `
-    import { CopseProvider, ReaderProvider, useNode } from "@copse/react";
+    import { CopseProvider, ReaderProvider, useNode } from "copse/react";
     import { createElement as h, StrictMode, Suspense, useEffect, useRef, useState } from "react";
     import { createRoot, hydrateRoot } from "react-dom/client";
     const url = "${url}";

@@ -29,7 +29,7 @@ afterAll(async () => {
 
 it("is refused before it sends a credential; its client reports the reason, and the hub counts it", async () => {
   const served = await serveModulePage(`
-    import { connect } from "@copse/client";
+    import { connect } from "copse/client";
     const auth = () => { window.page.asked++; return []; };
     window.page = { said: "", asked: 0 };
     const connectTimeoutMs = Number(location.hash.slice(1));

@@ -32,8 +32,8 @@ declare const page: Page;
 
 /** The page's listeners are called after the client's, as in an application. */
 const script = (hub: string): string => `
-  import { connect } from "@copse/client";
-  import { lock } from "@copse/recipes/lock";
+  import { connect } from "copse/client";
+  import { lock } from "copse/recipes/lock";
   const log = [], ticks = [], toldInTime = [];
   const note = (what) => log.push(what);
   const copse = await connect(${JSON.stringify(hub)}, { sessionTimeoutMs: ${timeoutMs} });
@@ -90,7 +90,7 @@ it.each(["pass", "refuse"] as const)(
   async (upgrades) => {
     const proxy = Object.assign(new HttpProxy(hub.port), { upgrades });
     const short = await serveModulePage(`
-    import { connect } from "@copse/client";
+    import { connect } from "copse/client";
     const copse = await connect("ws://127.0.0.1:${await proxy.listen()}", { sessionTimeoutMs: 120_000 });
     await copse.create("/${upgrades}-", "", { ephemeral: true, sequential: true });
     window.page = { copse };
@@ -125,7 +125,7 @@ async function pass(ms: number): Promise<void> {
 
 it("a page without a lock closes its connection before it enters the back-forward cache, and resumes", async () => {
   const plain = await serveModulePage(`
-    import { connect } from "@copse/client";
+    import { connect } from "copse/client";
     const log = [];
     const copse = await connect(${JSON.stringify(hub.url)}, { sessionTimeoutMs: 60_000 });
     const store = copse.store("/value");
@@ -161,7 +161,7 @@ it("a page with a new IP address resumes long before its session's timeout", asy
   moving.to = hub.port;
   const url = `ws://127.0.0.1:${await moving.listen()}`;
   const moved = await serveModulePage(`
-    import { connect } from "@copse/client";
+    import { connect } from "copse/client";
     const log = [];
     const copse = await connect("${url}", { sessionTimeoutMs: 600_000 });
     copse.onState((state) => log.push("state " + state));

@@ -17,8 +17,8 @@ interface Shown {
 declare const shown: Shown;
 
 const script = (hub: string): string => `
-  import { defineNode, open } from "@copse/client";
-  import { idbCache, localCache } from "@copse/client/cache";
+  import { defineNode, open } from "copse/client";
+  import { idbCache, localCache } from "copse/client/cache";
   import * as idb from "idb-keyval";
   const asked = new URLSearchParams(location.search);
   const user = asked.get("user") ?? undefined;

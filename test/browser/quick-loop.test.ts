@@ -32,7 +32,7 @@ it("the dev server shows a hub in the page, with the client from its sources", a
   const copse = await connect(hub.url);
   await copse.create("/from-the-hub", "1");
   const port = await freePort();
-  const words = [join(root, "scripts/page.js"), "--host", "127.0.0.1", "--port", `${port}`];
+  const words = [join(root, "scripts/dev.js"), "--host", "127.0.0.1", "--port", `${port}`];
   const server = new Process(process.execPath, words, { env: { ...env, COPSE_URL: hub.url } });
   try {
     await server.printed(/ready in/);
@@ -42,7 +42,7 @@ it("the dev server shows a hub in the page, with the client from its sources", a
     const loaded = await page.evaluate(() =>
       performance.getEntriesByType("resource").map(({ name }) => name),
     );
-    expect(loaded.filter((url) => url.includes("/packages/client/dist/"))).toEqual([]);
+    expect(loaded.filter((url) => url.includes("/dist/client/"))).toEqual([]);
     expect(loaded).toContainEqual(expect.stringContaining("/packages/client/src/index.ts"));
     await browser.close();
   } finally {

@@ -12,9 +12,9 @@ import { startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
 
 const script = `
-  import { canaries } from "@copse/client/canary";
-  import { defineNode } from "@copse/client/reader";
-  import * as copse from "@copse/react";
+  import { canaries } from "copse/client/canary";
+  import { defineNode } from "copse/client/reader";
+  import * as copse from "copse/react";
   import { Component, createElement as h, StrictMode } from "react";
   import { flushSync } from "react-dom";
   import { createRoot } from "react-dom/client";

@@ -19,7 +19,7 @@ it.each([
   const script = `
     import { createElement, useEffect } from "react";
     import { createRoot } from "react-dom/client";
-    import { CopseProvider } from "@copse/react";
+    import { CopseProvider } from "copse/react";
     const warnings = [];
     console.warn = (text) => warnings.push(text);
     addEventListener("error", ({ message }) => warnings.push(message));
@@ -47,7 +47,7 @@ it("another user's token gets another client, and a renewed token keeps the sess
   const script = `
     import { createElement as h, useEffect } from "react";
     import { createRoot } from "react-dom/client";
-    import { CopseProvider, useCopse, useNode } from "@copse/react";
+    import { CopseProvider, useCopse, useNode } from "copse/react";
     const hydrated = { "/ann": ${JSON.stringify(await ann.get("/ann"))} };
     window.commits = [];
     function Page({ name }) {
@@ -90,8 +90,8 @@ it("the app's next client doesn't get what the server has read for the first", a
   const script = `
     import { createElement as h } from "react";
     import { createRoot } from "react-dom/client";
-    import { open } from "@copse/client";
-    import { CopseProvider, useNode } from "@copse/react";
+    import { open } from "copse/client";
+    import { CopseProvider, useNode } from "copse/react";
     const hydrated = { "/ann": ${JSON.stringify(await admin.get("/ann"))} };
     const Page = ({ name }) => h("p", null, name + ": " + useNode("/ann").value);
     const root = createRoot(document.body);

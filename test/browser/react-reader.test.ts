@@ -18,10 +18,10 @@ async function visit(code: string, html = "") {
   const writer = await connect(hub.url);
   await writer.create("/a", "first");
   const script = `
-    import { localCache } from "@copse/client/cache";
-    import { canaries } from "@copse/client/canary";
-    import { openReader } from "@copse/client/reader";
-    import { ReaderProvider, useNode, useStatus, useStore } from "@copse/react";
+    import { localCache } from "copse/client/cache";
+    import { canaries } from "copse/client/canary";
+    import { openReader } from "copse/client/reader";
+    import { ReaderProvider, useNode, useStatus, useStore } from "copse/react";
     import { createElement as h, lazy, StrictMode, Suspense, useMemo, useState } from "react";
     import { createRoot, hydrateRoot } from "react-dom/client";
     const url = "${hub.url}";

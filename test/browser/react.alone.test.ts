@@ -27,7 +27,7 @@ it("shows the server's values, then live ones, and renders no more often", async
   const html = renderToString(createElement(App, { copse: null, limits, user: "Ann" }));
   expect(html).toContain("20 cached");
   const script = `
-    import { open } from "@copse/client";
+    import { open } from "copse/client";
     import { createElement } from "react";
     import { hydrateRoot } from "react-dom/client";
     import { App, renders } from "${join(import.meta.dirname, "react/app.ts")}";
@@ -77,7 +77,7 @@ it("shows the server's values, then live ones, and renders no more often", async
 it("a provider with a URL opens one client, and closes it when it is removed", async () => {
   const hub = await startHub();
   const script = `
-    import { CopseProvider, useStatus } from "@copse/react";
+    import { CopseProvider, useStatus } from "copse/react";
     import { createElement as h, StrictMode, useState } from "react";
     import { createRoot } from "react-dom/client";
     const State = () => h("p", null, useStatus().state);
@@ -115,7 +115,7 @@ it("presence shows why a user may not enter", async () => {
   const anyone = { scheme: "world", id: "anyone" };
   await copse.create("/room", null, { acl: [{ ...anyone, perms: ["read"] }] });
   const script = `
-    import { CopseProvider, usePresence } from "@copse/react";
+    import { CopseProvider, usePresence } from "copse/react";
     import { createElement as h } from "react";
     import { createRoot } from "react-dom/client";
     const People = ({ attention }) =>
@@ -144,7 +144,7 @@ it("a user who leaves a page with a kept session and returns is in the room once
   const copse = await connect(hub.url);
   await copse.create("/room");
   const script = `
-    import { CopseProvider, usePresence } from "@copse/react";
+    import { CopseProvider, usePresence } from "copse/react";
     import { createElement as h } from "react";
     import { createRoot } from "react-dom/client";
     const People = () => h("p", null, usePresence("/room", { user: "Ann" }).status);
@@ -183,9 +183,9 @@ it.each(["url", "value"])(
     await copse.create("/menu", '{"items":["tea"]}');
     const url = JSON.stringify(hub.url);
     const script = `
-      import { defineNode, open } from "@copse/client";
-      import { localCache } from "@copse/client/cache";
-      import { CopseProvider, useNode } from "@copse/react";
+      import { defineNode, open } from "copse/client";
+      import { localCache } from "copse/client/cache";
+      import { CopseProvider, useNode } from "copse/react";
       import { createElement as h } from "react";
       import { createRoot } from "react-dom/client";
       const options = { initial: { items: [] }, cache: localCache() };

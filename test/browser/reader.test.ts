@@ -28,8 +28,8 @@ async function site(body: (url: string) => string = () => "") {
   relay.to = await proxy.listen();
   const url = `http://127.0.0.1:${await relay.listen()}`;
   const script = `
-    import { open } from "@copse/client";
-    import { openReader } from "@copse/client/reader";
+    import { open } from "copse/client";
+    import { openReader } from "copse/client/reader";
     window.errors = [];
     window.onerror = window.onunhandledrejection = (error) => errors.push(String(error.reason ?? error));
     const transport = location.search === "?http" ? "http" : "auto";

@@ -23,10 +23,10 @@ const [english, german, broken] = ["1,234.5", "1.234,5", "de_DE"];
 const dataOf = (locale: string): string => JSON.stringify({ locale });
 
 const plainScript = `
-  import { connect, defineNode } from "@copse/client";
-  import { canaries } from "@copse/client/canary";
-  import { openReader } from "@copse/client/reader";
-  import { connectShared } from "@copse/client/tabs";
+  import { connect, defineNode } from "copse/client";
+  import { canaries } from "copse/client/canary";
+  import { openReader } from "copse/client/reader";
+  import { connectShared } from "copse/client/tabs";
   const query = new URL(location.href).searchParams;
   const open = query.has("shared") ? connectShared : query.has("reader") ? openReader : connect;
   const copse = await open(query.get("proxy") ?? query.get("hub"));
@@ -39,9 +39,9 @@ const plainScript = `
   });
 `;
 const reactScript = `
-  import { canaries } from "@copse/client/canary";
-  import { defineNode } from "@copse/client/reader";
-  import { CopseProvider, ReaderProvider, useNode } from "@copse/react";
+  import { canaries } from "copse/client/canary";
+  import { defineNode } from "copse/client/reader";
+  import { CopseProvider, ReaderProvider, useNode } from "copse/react";
   import { Component, createElement as h, Profiler, StrictMode, useEffect } from "react";
   import { createRoot } from "react-dom/client";
   const Price = ({ locale }) => h("p", null, new Intl.NumberFormat(locale).format(1234.5));

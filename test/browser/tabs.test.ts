@@ -21,7 +21,7 @@ interface Shown {
 declare const shown: Shown;
 
 const script = (hub: string): string => `
-  import { connectShared } from "@copse/client/tabs";
+  import { connectShared } from "copse/client/tabs";
   const [seen, ends, frames] = [[], [], []];
   new BroadcastChannel('copse ' + ${JSON.stringify(JSON.stringify([hub, "ann"]))}).onmessage =
     ({ data }) => frames.push(String(data.text));
@@ -118,7 +118,7 @@ describe.each(holders)("ten tabs with a connection in %s", (holder) => {
 });
 
 const alone = (url: string): string => `
-  import { connectShared } from "@copse/client/tabs";
+  import { connectShared } from "copse/client/tabs";
   const copse = await connectShared(${JSON.stringify(url)}, { user: "ben", connectTimeoutMs: 10_000 });
   document.title = String((await copse.exists("/")) !== null);
 `;

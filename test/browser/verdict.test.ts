@@ -18,8 +18,8 @@ const crash = 'setTimeout(() => { throw new TypeError("no pool"); })';
 
 /** One page can be several clients, or have several keys on one connection. */
 const script = `
-  import { connect } from "@copse/client";
-  import { canaries } from "@copse/client/canary";
+  import { connect } from "copse/client";
+  import { canaries } from "copse/client/canary";
   const { hub, clients = 1, keys = 1, rejecting = 0, harmless, links } = Object.fromEntries(new URL(location.href).searchParams);
   for (let client = 0; client < clients; client++) {
     const copse = await connect(hub, { readOnly: true });
@@ -69,8 +69,8 @@ async function open(query: string, count = 1): Promise<void> {
 
 async function workers(count: number, effect = ""): Promise<Process[]> {
   const code = `
-    import { connect } from "@copse/client";
-    import { canaries } from "@copse/client/canary";
+    import { connect } from "copse/client";
+    import { canaries } from "copse/client/canary";
     const copse = await connect("${url}", { auth: () => ${JSON.stringify(asSuper.auth())} });
     copse.store("${path}", { rollout: canaries() }).subscribe((value) => {
       console.log(value);

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { expect, it } from "vitest";
 import { serveBundledPage } from "../support/bundled-page.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";

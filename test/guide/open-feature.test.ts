@@ -1,14 +1,14 @@
 /** Both OpenFeature providers work in their SDKs, with a real server. */
 // @module-tag ci
 
-import { type Copse, connect, open } from "@copse/client";
-import { canaries } from "@copse/client/canary";
-import { CopseProvider } from "@copse/openfeature/server";
-import { flagValue } from "@copse/openfeature/values";
-import { CopseProvider as WebProvider } from "@copse/openfeature/web";
-import { rollout } from "@copse/recipes/rollout";
 import { OpenFeature, ProviderEvents, ProviderStatus } from "@openfeature/server-sdk";
 import { ProviderEvents as BrowserEvents, OpenFeature as InBrowsers } from "@openfeature/web-sdk";
+import { type Copse, connect, open } from "copse/client";
+import { canaries } from "copse/client/canary";
+import { CopseProvider } from "copse/openfeature/server";
+import { flagValue } from "copse/openfeature/values";
+import { CopseProvider as WebProvider } from "copse/openfeature/web";
+import { rollout } from "copse/recipes/rollout";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 

@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Copse, connect } from "@copse/client";
-import { type Attention, presence } from "@copse/recipes/presence";
+import { type Copse, connect } from "copse/client";
+import { type Attention, presence } from "copse/recipes/presence";
 import { expect, it, onTestFinished } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer, type TokenOptions } from "../support/issuer.ts";

@@ -4,8 +4,8 @@
 import { rejects } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "@copse/client";
-import { reservations } from "@copse/recipes/reservations";
+import { connect } from "copse/client";
+import { reservations } from "copse/recipes/reservations";
 import { afterAll, assert, expect, it } from "vitest";
 import { blocksIn } from "../support/guide-code.ts";
 import { startHub } from "../support/hub.ts";

@@ -3,7 +3,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { afterAll, expect, it } from "vitest";
 import { killAll, root } from "../support/processes.ts";
 import { startWritten, tokenFrom } from "../support/written-hub.ts";

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Copse, connect } from "@copse/client";
+import { type Copse, connect } from "copse/client";
 import { transformWithOxc } from "vite";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";

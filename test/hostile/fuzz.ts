@@ -46,7 +46,7 @@ const answerMsMax = 30_000;
 const probeEveryMs = 2;
 /** Reads until its input ends. A refusal or a lost connection ends it with an error. */
 const probeScript = `
-  import { connect } from "@copse/client";
+  import { connect } from "copse/client";
   const client = await connect(process.argv[1]);
   const signal = client.connectionSignal;
   const waits = [];

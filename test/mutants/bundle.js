@@ -104,15 +104,10 @@ export async function bundle(tests, texts) {
     platform: "node",
     target: "node26",
     external: ["vitest", "fast-check"],
-    alias: { "#web-socket": join(root, "packages/client/src/web-socket-node.ts") },
     plugins: [
       {
         name: "sources",
-        setup({ onResolve, onLoad }) {
-          onResolve({ filter: /^@copse\// }, ({ path }) => {
-            const [, name = "", file = "index"] = path.split("/");
-            return { path: join(root, "packages", name, "src", `${file}.ts`) };
-          });
+        setup({ onLoad }) {
           onLoad({ filter: /\.[jt]s$/ }, ({ path }) => ({
             contents: (texts.get(path) ?? readFileSync(path, "utf8"))
               .replaceAll("import.meta.dirname", JSON.stringify(dirname(path)))

@@ -1,5 +1,5 @@
 /**
- * `npm run mutants -- PATH… [--survivors]`: changes the sources below each path in small ways, and
+ * `npm run test:mutants -- PATH… [--survivors]`: changes the sources below each path in small ways, and
  * prints the changes that no quick test notices. See "Mutants" in test/README.md.
  *
  * Invariant: it fails for a survivor that `survivors.txt` doesn't list, and for an entry that

@@ -1,5 +1,5 @@
 /**
- * What `npm run mutants` changes, and the quick tests that must notice it. Each entry is a file or
+ * What `npm run test:mutants` changes, and the quick tests that must notice it. Each entry is a file or
  * a folder. A test that isn't named here doesn't count, because every survivor runs all of them.
  */
 

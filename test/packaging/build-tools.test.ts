@@ -108,7 +108,7 @@ it.each([
 ])("%s keeps a lock in a block, and exits", async (_, line) => {
   const { url } = await serve(temporaryFolder("blocked"), await freePort());
   const test = `test("block", async () => expect(await holdBlocked("${url}")).toBe("held"), 60_000);`;
-  save("blocked.test.js", blockedHolder("copse") + test);
+  save("blocked.test.js", blockedHolder + test);
   cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
   const out = await shell(line);
   expect(out).toContain("1 passed");
@@ -129,7 +129,7 @@ it.each(["turbopack", "webpack"])(
     save("next.config.mjs", `export default { output: "standalone", ${lineWith("Tracing")} };`);
     const { url } = await serve(temporaryFolder("blocked"), await freePort());
     const route = `export const POST = async () => new Response(await holdBlocked("${url}"));`;
-    save("app/route.js", blockedHolder("copse") + route);
+    save("app/route.js", blockedHolder + route);
     save(
       "instrumentation.js",
       `export async function register() {

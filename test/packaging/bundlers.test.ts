@@ -36,7 +36,7 @@ beforeAll(async () => {
   installPacks(app, packs, [...vites.map((one) => `vite${one}@npm:vite@${one}`), ...others]);
   hub = await startHub();
   browser = await launch();
-  const script = `import { connectShared } from "@copse/client/tabs";
+  const script = `import { connectShared } from "copse/client/tabs";
     connectShared(${JSON.stringify(hub.url)}, { user: "ann" })
       .then((copse) => copse.exists("/"))
       .then((stat) => { document.title = stat === null ? "missing" : "connected"; });`;

@@ -7,6 +7,7 @@
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { blockedHolder } from "../support/blocked-holder.ts";
 import { pastedFrom } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUseAsRoot } from "../support/machine.ts";
@@ -57,9 +58,9 @@ describe.runIf(canUnshare)("with an empty cache and no network", () => {
   beforeAll(() => shell(documentedLine("apps/docs/install.md", /^.* release:pack packs/m)));
 
   it.each([
-    ["--offline", "node_modules/.bin"],
-    ["-g", "global/bin"],
-  ])("the guide's line with %s installs the packed files", async (flag, bin) => {
+    ["--offline", "."],
+    ["-g", "global/lib"],
+  ])("the guide's line with %s installs the packed files", async (flag, top) => {
     const app = temporaryFolder("offline");
     writeFileSync(join(app, "package.json"), "{}");
     symlinkSync(join(clone, "packs"), join(app, "packs"));
@@ -70,13 +71,19 @@ describe.runIf(canUnshare)("with an empty cache and no network", () => {
     const empty = "npm_config_cache=cache npm_config_prefix=global";
     // npm retries for minutes if it wants the network.
     await shell(`${npm12}; ${empty} timeout -s KILL 300 unshare -n ${line}`, app);
-    expect(await shell(`${bin}/copse --version`, app)).toMatch(/^\d+\.\d+\.\d+$/);
+    const command = join(app, flag === "-g" ? "global/bin" : "node_modules/.bin", "copse");
+    const listen = `127.0.0.1:${await freePort()}`;
+    const hub = new Process(command, ["serve", "--listen", listen], { cwd: app, env: userEnv });
+    await hub.printed(/ws:\/\//);
+    const code = `${blockedHolder} console.log(await holdBlocked("ws://${listen}"));`;
+    const words = ["--input-type=module", "--eval", code];
+    expect(await runIn(join(app, top), process.execPath, ...words)).toBe("held");
   });
 });
 
 it("another command fetches the tools, and npm start keeps them", async () => {
   expect(await megabytes()).toBeLessThan(megabytesMax);
-  expect(await shell("npm run --silent changeset -- --version")).toMatch(/^\d+\.\d+\.\d+$/);
+  await shell("npm run format");
   expect(await start()).toEqual([]);
   await shell("touch package.json");
   expect(await start()).toEqual(["copse: installing dependencies and tools …"]);

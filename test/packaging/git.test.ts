@@ -8,12 +8,14 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { publicModules } from "../../scripts/public-modules.js";
+import { blockedHolder } from "../support/blocked-holder.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { serveFolder } from "../support/module-page.ts";
 import { expectNotices } from "../support/notices.ts";
 import { checksInSuite, documentedLine, useNpm12 } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
+import { isFull } from "../support/sizes.ts";
 import { userEnv as env, helpPageIn, runIn, gitUrl as url } from "../support/user-project.ts";
 
 const modules = [...publicModules.keys()];
@@ -29,9 +31,8 @@ const readme = typed("README.md", /(?<=```text\n)[^`]*git\+URL/);
 const bun = typed("apps/docs/install.md", /bun add .*?git\+URL/);
 /** `npm ci` builds a second time. */
 const installMsMax = 1_200_000;
-const npm12 = useNpm12();
 const installers = Object.entries({
-  npm: `${npm12}\n${readme}\nnpm ci`,
+  npm: `${useNpm12()}\n${readme}${isFull ? "\nnpm ci" : ""}`,
   // Otherwise it fetches the pinned pnpm, and refuses that from a registry without signatures.
   pnpm: `npx -y pnpm@12 add --pm-on-fail=ignore --allow-build=copse@${url} ${wanted}`,
   // Yarn keeps its clone between runs, and can't update it if the repository's branch has changed.
@@ -39,7 +40,12 @@ const installers = Object.entries({
   bun: `npx -y --allow-scripts=bun --package bun@1 ${bun}`,
 });
 
-describe.each(installers)("installed from git by %s", (name, script) => {
+for (const [name, script] of installers)
+  describe(`installed from git by ${name}`, { tags: name === "npm" ? "ci" : "full" }, () =>
+    testInstalled(name, script),
+  );
+
+function testInstalled(name: string, script: string): void {
   const app = temporaryFolder(`git-${name}`);
   let hub: Process;
   let hubUrl: string;
@@ -62,7 +68,7 @@ describe.each(installers)("installed from git by %s", (name, script) => {
 
   it("all modules work in Node, including locks", async () => {
     const suite = readFileSync(join(root, "test/packaging/suite.js"), "utf8");
-    writeFileSync(join(app, "suite.js"), suite.replaceAll("@copse/", "copse/"));
+    writeFileSync(join(app, "suite.js"), suite);
     const lines = [
       'import { runSuite } from "./suite.js";',
       `for (const name of ${JSON.stringify(modules)}) await import(name);`,
@@ -70,6 +76,11 @@ describe.each(installers)("installed from git by %s", (name, script) => {
     ];
     writeFileSync(join(app, "run.js"), lines.join("\n"));
     expect(await run(process.execPath, "run.js", hubUrl)).toBe(String(checksInSuite));
+  });
+
+  it("keeps a lock through a blocked event loop", async () => {
+    const code = `${blockedHolder} console.log(await holdBlocked("${hubUrl}"));`;
+    expect(await run(process.execPath, "--input-type=module", "--eval", code)).toBe("held");
   });
 
   it("has our licence and all notices", () => {
@@ -119,4 +130,4 @@ describe.each(installers)("installed from git by %s", (name, script) => {
     await browser.close();
     await served.close();
   });
-});
+}

@@ -1,16 +1,15 @@
-/**
- * The published packages work in an empty folder, in each version of Node and in a page without a
- * bundler.
- */
+/** The packed files work in an empty folder, in Node and in a page without a bundler. */
 // @module-tag ci
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { publicModules } from "../../scripts/public-modules.js";
+import { blockedHolder } from "../support/blocked-holder.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { metric } from "../support/ensemble.ts";
 import { identityFile, pastedFrom } from "../support/guide-code.ts";
@@ -19,31 +18,13 @@ import { serveFolder, serveModulePage } from "../support/module-page.ts";
 import { expectNotices } from "../support/notices.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
-import { recipeModules } from "../support/recipe-modules.ts";
-import { helpPageIn } from "../support/user-project.ts";
+import { helpPageIn, runIn } from "../support/user-project.ts";
 
-const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-const names = [
-  "protocol",
-  "buffers",
-  "raft",
-  "tree",
-  "log",
-  "client",
-  "schemas",
-  "replica",
-  "recipes",
-  "etcd",
-  "server",
-  "react",
-  "openfeature",
-  "testing",
-  "hub",
-];
-const folders = [...names.map((name) => join(root, "packages", name)), join(root, "apps/cli")];
+const { version, dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 
 const folder = temporaryFolder("packaging");
 const packs = join(folder, "packs");
+const tarball = join(packs, `copse-${version}.tgz`);
 const installed = join(folder, "installed");
 beforeAll(() => {
   packInto(packs);
@@ -53,34 +34,31 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it("each of our tarballs has our licence and all notices", () => {
-  const ours = readdirSync(packs).filter((name) => name.startsWith("copse-"));
-  expect(ours).toEqual(
-    expect.arrayContaining([`copse-${version}.tgz`, `copse-cli-${version}.tgz`]),
-  );
-  for (const name of ours)
-    expectNotices(
-      (file) => String(execFileSync("tar", ["-xzOf", join(packs, name), `package/${file}`])),
-      name.startsWith("copse-cli-") ? "dist" : undefined,
-    );
-});
+describe("the packed files", () => {
+  const bytes = () => new Uint8Array(readFileSync(tarball));
 
-describe("each public package", () => {
-  it.each(folders)("%s passes publint, and its types are found like its code", async (pkgDir) => {
-    const { name, sideEffects } = JSON.parse(
-      readFileSync(join(pkgDir, "package.json"), "utf8"),
-    ) as { name: string; sideEffects?: boolean };
-    const tarball = new Uint8Array(
-      readFileSync(join(packs, `${name.slice(1).replace("/", "-")}-${version}.tgz`)),
+  it("are copse and its dependencies", () => {
+    const wanted = Object.entries({ copse: version, ...dependencies });
+    expect(readdirSync(packs).sort()).toEqual(wanted.map((one) => `${one.join("-")}.tgz`).sort());
+  });
+
+  it("have our licence and all notices", () => {
+    expectNotices(
+      (file) => String(execFileSync("tar", ["-xzOf", tarball, `package/${file}`])),
+      "apps/cli/dist",
     );
+  });
+
+  it("pass publint", async () => {
     const { messages, pkg } = await publint({
-      pack: { tarball: tarball.buffer },
+      pack: { tarball: bytes().buffer },
       level: "warning",
     });
     expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
-    if (name === "@copse/cli") return;
-    expect(sideEffects).toBe(false);
-    const result = await checkPackage(createPackageFromTarballData(tarball));
+  });
+
+  it("have types that are found like the code", { tags: "full" }, async () => {
+    const result = await checkPackage(createPackageFromTarballData(bytes()));
     // Only ECMAScript modules are published, and `require` needs a Node that supports them.
     const problems = result.types === false ? ["no types"] : result.problems;
     const ours = problems.filter(
@@ -150,8 +128,6 @@ describe("installed in an empty folder", () => {
     );
     expect(await asked.exited).toBe(2);
     expect(asked.err).toContain("uWebSockets.js is not installed; auto and ws use ws");
-    for (const pack of folders)
-      expect(readFileSync(join(pack, "package.json"), "utf8")).not.toContain("uWebSockets");
   });
 
   it("compiles with checks of all declarations and the library of ES2023", () => {
@@ -168,27 +144,11 @@ describe("installed in an empty folder", () => {
       join(installed, "tsconfig.json"),
       JSON.stringify({ compilerOptions: options, files: ["all.mts"] }),
     );
-    const paths = [
-      "client",
-      "client/file-cache",
-      "client/immer",
-      "client/opentelemetry",
-      "client/path",
-      "client/reader",
-      "client/process",
-      "client/sealed",
-      "client/server",
-      "client/subtree",
-      "client/subtree-restore",
-      "client/subtree-text",
-      "client/tabs",
-      "openfeature/web",
-      "react",
-      "testing",
-    ].concat(recipeModules.map((path) => `recipes/${path.slice(2)}`));
+    // The types of OpenFeature's SDK for servers need those of Node.
+    const paths = [...publicModules.keys()].filter((path) => path !== "copse/openfeature/server");
     writeFileSync(
       join(installed, "all.mts"),
-      paths.map((path, at) => `export type * as m${at} from "@copse/${path}";\n`).join(""),
+      paths.map((path, at) => `export type * as m${at} from "${path}";\n`).join(""),
     );
     const { status, stdout } = spawnSync(join(root, "test/node_modules/.bin/tsc"), ["-p", "."], {
       cwd: installed,
@@ -197,21 +157,21 @@ describe("installed in an empty folder", () => {
     expect([status, stdout]).toEqual([0, ""]);
   });
 
-  it("contains no files of the build itself, and source maps with existing sources", () => {
-    const packages = join(installed, "node_modules/@copse");
-    const files = readdirSync(packages, { recursive: true, encoding: "utf8" }).filter(
-      (file) => !file.includes("node_modules"),
+  it("contains only what was built, and no import of a private package", () => {
+    const top = join(installed, "node_modules/copse");
+    const files = readdirSync(top, { recursive: true, encoding: "utf8" });
+    expect(files.filter((file) => /(?<!\.d)\.ts$|\.tsbuildinfo$|\.map$/.test(file))).toEqual([]);
+    const code = files.filter((file) => /\.(js|ts)$/.test(file));
+    expect(code.length).toBeGreaterThan(100);
+    const imports = /(from |import\()"@copse\//;
+    expect(code.filter((file) => imports.test(readFileSync(join(top, file), "utf8")))).toEqual([]);
+  });
+
+  it("keeps a lock through a blocked event loop", async () => {
+    const code = `${blockedHolder} console.log(await holdBlocked("${hub.url}"));`;
+    expect(await runIn(installed, process.execPath, "--input-type=module", "-e", code)).toBe(
+      "held",
     );
-    expect(files.filter((file) => file.endsWith(".tsbuildinfo"))).toEqual([]);
-    const maps = files.filter((file) => /^(client|recipes|server)\/dist\/.*\.map$/.test(file));
-    expect(maps.length).toBeGreaterThan(40);
-    for (const map of maps) {
-      const { sources } = JSON.parse(readFileSync(join(packages, map), "utf8")) as {
-        sources: string[];
-      };
-      for (const source of sources)
-        expect(existsSync(join(packages, map, "..", source)), `${map}: ${source}`).toBe(true);
-    }
   });
 
   it("contains the page that errors refer to", async () => {
@@ -258,7 +218,7 @@ describe("installed in an empty folder", () => {
   it("and in a page with the import map of the guide", async () => {
     const guide = readFileSync(join(root, "apps/docs/install.md"), "utf8");
     const map = /```html\n([\s\S]*?)```/.exec(guide)?.[1] ?? "";
-    const script = `import { connect } from "copse/client"; import { withLock } from "copse/recipes/lock.js"; import { group } from "@copse/recipes/group.js";
+    const script = `import { connect } from "copse/client"; import { withLock } from "copse/recipes/lock.js"; import { group } from "copse/recipes/group.js";
       import { defineFlags, flagValue } from "copse/openfeature/values";
       const copse = await connect(new URL(location).searchParams.get("hub"));
       const member = await group(copse, "/guide").join();
@@ -278,7 +238,7 @@ describe("installed in an empty folder", () => {
     await page.close();
   });
 
-  it("the code of the README and the guide runs as pasted", async () => {
+  it("the code of the README and the guide runs as pasted", { tags: "full" }, async () => {
     // Their programs need a browser or never end, so test/guide runs them in their own way.
     const elsewhere = /^(start|pages|examples|operating\/access)\.md/;
     const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
@@ -307,17 +267,17 @@ describe("installed in an empty folder", () => {
     expect(count).toBeGreaterThanOrEqual(25);
   });
 
-  it("CommonJS can require both names, and gets the same classes", async () => {
-    const same = 'require("copse/client").CopseError === require("@copse/client").CopseError';
+  it("CommonJS can require the modules, and gets the same classes by both names", async () => {
+    const same = 'require("copse").CopseError === require("copse/client").CopseError';
     const script = `console.log(${same}, typeof require("copse/recipes/lock").withLock)`;
     const run = new Process(process.execPath, ["--eval", script], { cwd: installed });
     expect([await run.exited, run.out]).toEqual([0, "true function\n"]);
   });
 
-  it("a user's test runs on @copse/testing, without waiting for a session's timeout", async () => {
+  it("a user's test runs on copse/testing, without waiting for a session's timeout", async () => {
     const script = `
-      import { lock } from "@copse/recipes/lock";
-      import { testEnsemble } from "@copse/testing";
+      import { lock } from "copse/recipes/lock";
+      import { testEnsemble } from "copse/testing";
       const ensemble = await testEnsemble({ members: 3 });
       const [a, b] = [await ensemble.connect(), await ensemble.connect()];
       const from = performance.now();

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { pastedFrom } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, until } from "../support/processes.ts";
+import { helpPageIn } from "../support/user-project.ts";
 
 const { version, config } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const raised = version.replace(/\d+$/, (patch: string) => Number(patch) + 1);
@@ -43,7 +44,6 @@ beforeAll(async () => {
     log: { type: "stdout", level: "error" },
     uplinks: { usual: { url: await run(top, user, "npm config get registry") } },
     packages: {
-      "@copse/*": open,
       [config.publishedName]: open,
       "**": { access: "$all", proxy: "usual" },
     },
@@ -68,9 +68,7 @@ beforeAll(async () => {
     npm_config_cache: join(top, "cache"),
   };
   execFileSync("git", ["clone", "--quiet", root, clone]);
-  writeFileSync(join(clone, ".changeset/step.md"), '---\n"@copse/cli": patch\n---\n\nA test.\n');
-  await run(clone, user, "git config user.name test; git config user.email test@example.com");
-  await run(clone, user, "pnpm install --frozen-lockfile; pnpm version-packages; pnpm build");
+  await run(clone, user, "npm version patch --no-git-tag-version; npm run build");
   // As in the workflow: the job that publishes has only a checkout and the other job's tarballs.
   const job = { ...local, CI: "true", GITHUB_REPOSITORY: "someone/copse" };
   await run(clone, job, ".github/pack.sh ../tarballs");
@@ -92,7 +90,7 @@ it("the raised version outdates no page, and a second run publishes nothing", as
     user,
     "node_modules/.bin/biome check $(git diff --name-only | grep -E '[.](ts|json)$')",
   );
-  expect(await run(clone, local, "pnpm publish-packages")).toContain(
+  expect(await run(clone, local, "npm run release:publish")).toContain(
     `${raised} is already published`,
   );
   expect(await run(top, local, `npm view ${config.publishedName} version`)).toBe(raised);
@@ -114,21 +112,15 @@ it.each(["npm install --no-audit", "pnpm add"])(
     expect(await run(app, local, "node_modules/.bin/copse --version")).toContain(raised);
     const port = await freePort();
     const lines = [
-      'import { CopseError } from "copse";',
       'import { startHub } from "copse/hub";',
       `const hub = await startHub({ port: ${port} });`,
       pastedFrom(readFileSync(join(root, "README.md"), "utf8"), "js", `ws://127.0.0.1:${port}`),
-      'console.log(new CopseError("NO_NODE", "").help);',
       "reader.close();",
       "await hub.close();",
     ];
     writeFileSync(join(app, "try.js"), lines.join("\n"));
     const out = await run(app, local, "node try.js");
     expect(out).toMatch(/charging with fencing token \d+/);
-    const [file = ""] = out.split(`${config.publishedName}@${raised}/`)[1]!.split("\n");
-    expect([file, existsSync(join(app, "node_modules/copse", file.split("#")[0]!))]).toEqual([
-      "dist/client/errors.md#no-node",
-      true,
-    ]);
+    expect(await helpPageIn(app)).toContain("### NO_NODE");
   },
 );

@@ -4,25 +4,25 @@
  * Plain JavaScript that uses only public names, so that it runs in a folder with installed
  * packages.
  */
-import { CopseError, connect, defineNode, isCopseError } from "@copse/client";
-import { edit } from "@copse/client/immer";
-import { sealed } from "@copse/client/sealed";
-import { barrier } from "@copse/recipes/barrier";
-import { counter } from "@copse/recipes/counter";
-import { schedule } from "@copse/recipes/cron";
-import { doubleBarrier } from "@copse/recipes/double-barrier";
-import { election, observeLeader } from "@copse/recipes/election";
-import { group } from "@copse/recipes/group";
-import { lock, tryLock, withLock } from "@copse/recipes/lock";
-import { multiLock } from "@copse/recipes/multi-lock";
-import { own } from "@copse/recipes/own";
-import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
-import { presence } from "@copse/recipes/presence";
-import { readLock, writeLock } from "@copse/recipes/read-write-lock";
-import { semaphore } from "@copse/recipes/semaphore";
-import { services } from "@copse/recipes/service";
-import { treeCache } from "@copse/recipes/tree-cache";
-import { workQueue } from "@copse/recipes/work-queue";
+import { CopseError, connect, defineNode, isCopseError } from "copse/client";
+import { edit } from "copse/client/immer";
+import { sealed } from "copse/client/sealed";
+import { barrier } from "copse/recipes/barrier";
+import { counter } from "copse/recipes/counter";
+import { schedule } from "copse/recipes/cron";
+import { doubleBarrier } from "copse/recipes/double-barrier";
+import { election, observeLeader } from "copse/recipes/election";
+import { group } from "copse/recipes/group";
+import { lock, tryLock, withLock } from "copse/recipes/lock";
+import { multiLock } from "copse/recipes/multi-lock";
+import { own } from "copse/recipes/own";
+import { persistentEphemeral } from "copse/recipes/persistent-ephemeral";
+import { presence } from "copse/recipes/presence";
+import { readLock, writeLock } from "copse/recipes/read-write-lock";
+import { semaphore } from "copse/recipes/semaphore";
+import { services } from "copse/recipes/service";
+import { treeCache } from "copse/recipes/tree-cache";
+import { workQueue } from "copse/recipes/work-queue";
 
 function equal(actual, expected) {
   const [one, other] = [JSON.stringify(actual), JSON.stringify(expected)];

@@ -8,7 +8,7 @@ import { workQueue } from "@copse/recipes/work-queue";
 import { afterAll, expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { listedReleases, previousCommit } from "../support/older-build.ts";
-import { command, killAll, root } from "../support/processes.ts";
+import { command, killAll } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { expectOnlyListed } from "./breaks.ts";
 import { recorded, releases, restoreFiles } from "./record/records.ts";
@@ -42,7 +42,7 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
 );
 
 it("the samples for the next record open whole too", { tags: "ci" }, async () => {
-  const samples = await storeSamples(command, root);
+  const samples = await storeSamples(command);
   expect(samples.features).toContain("undo");
   expect(Object.keys(samples.files)).toContain("acknowledged.json");
   const withLogSamples = Object.entries(samples.files)

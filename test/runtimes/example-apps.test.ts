@@ -6,9 +6,9 @@
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Copse, connect } from "@copse/client";
-import { subscribers } from "@copse/client/subscribers";
-import { rollout } from "@copse/recipes/rollout";
+import { type Copse, connect } from "copse/client";
+import { subscribers } from "copse/client/subscribers";
+import { rollout } from "copse/recipes/rollout";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { Firefox } from "../support/firefox.ts";

@@ -1,7 +1,7 @@
 /** The client, the recipes and the inspector work in Firefox. */
 // @module-tag full
 
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { afterAll, expect, it } from "vitest";
 import { expectCompressedPage } from "../support/counted-page.ts";
 import { Firefox } from "../support/firefox.ts";

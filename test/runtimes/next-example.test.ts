@@ -19,9 +19,9 @@ afterAll(killAll);
 
 /** Each kind of client on the server. The reader gets the change over its WebSocket. */
 const route = `
-  import { connect } from "@copse/client";
-  import { bindToProcess } from "@copse/client/process";
-  import { defineNode, openReader } from "@copse/client/reader";
+  import { connect } from "copse/client";
+  import { bindToProcess } from "copse/client/process";
+  import { defineNode, openReader } from "copse/client/reader";
   export async function POST(request) {
     const urls = process.env.COPSE_URL.split(",");
     const copse = await connect(urls, { token: await request.text() });

@@ -3,9 +3,9 @@
 
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Copse, connect } from "@copse/client";
-import { subscribers } from "@copse/client/subscribers";
-import { type RolloutOptions, rollout } from "@copse/recipes/rollout";
+import { type Copse, connect } from "copse/client";
+import { subscribers } from "copse/client/subscribers";
+import { type RolloutOptions, rollout } from "copse/recipes/rollout";
 import type { Page } from "playwright";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";

@@ -6,7 +6,7 @@
 
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { connect } from "@copse/client";
+import { connect } from "copse/client";
 import { build } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { blockedHolder } from "../support/blocked-holder.ts";
@@ -69,7 +69,7 @@ describe("the packages in", () => {
     const run = new Process(binary(name), [...args, "run.js", hub.url], { cwd: installed });
     expect([await run.exited, run.out.trim()]).toEqual([0, String(checksInSuite)]);
     write({
-      "block.js": `${blockedHolder("@copse")} console.log(await holdBlocked("${hub.url}"));`,
+      "block.js": `${blockedHolder} console.log(await holdBlocked("${hub.url}"));`,
     });
     const blocked = new Process(binary(name), [...args, "block.js"], { cwd: installed });
     expect([await blocked.exited, blocked.out.trim()]).toEqual([0, "held"]);
@@ -79,8 +79,8 @@ describe("the packages in", () => {
   it("workerd connect, read, follow and lock within one request", async () => {
     write({
       "worker/main.js": `
-          import { connect } from "@copse/client";
-          import { withLock } from "@copse/recipes/lock";
+          import { connect } from "copse/client";
+          import { withLock } from "copse/recipes/lock";
           export default {
             async fetch(request) {
               const copse = await connect(new URL(request.url).searchParams.get("hub"));
@@ -143,7 +143,7 @@ describe("the packages in", () => {
       "app/layout.js":
         "export default ({ children }) => <html lang='en'><head><link rel='icon' href='data:,' /></head><body>{children}</body></html>;",
       "app/page.js": `
-          import { connect } from "@copse/client";
+          import { connect } from "copse/client";
           import { Limits } from "./limits.js";
           export const dynamic = "force-dynamic";
           export default async function Page() {
@@ -154,8 +154,8 @@ describe("the packages in", () => {
           }`,
       "app/limits.js": `
           "use client";
-          import { defineNode, open } from "@copse/client";
-          import { CopseProvider, useNode } from "@copse/react";
+          import { defineNode, open } from "copse/client";
+          import { CopseProvider, useNode } from "copse/react";
           import { useState } from "react";
           const node = defineNode("/limits");
           export function Limits({ url, limits }) {

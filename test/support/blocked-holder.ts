@@ -1,11 +1,10 @@
 /**
  * The source of `holdBlocked(url)`, which blocks with a lock for longer than its session timeout,
  * and returns "held" or "lost".
- * @param scope "copse" or "@copse"
  */
-export const blockedHolder = (scope: string): string => `
-  import { connect as connectHolder } from "${scope}/client";
-  import { lock as lockHeld } from "${scope}/recipes/lock";
+export const blockedHolder = `
+  import { connect as connectHolder } from "copse/client";
+  import { lock as lockHeld } from "copse/recipes/lock";
   async function holdBlocked(url) {
     const copse = await connectHolder(url, { sessionTimeoutMs: 4_000 });
     const held = await lockHeld(copse, "/locks/" + copse.sessionId);

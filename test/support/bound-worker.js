@@ -3,10 +3,10 @@ import { execSync, spawn } from "node:child_process";
 import { pbkdf2 } from "node:crypto";
 import { writeSync } from "node:fs";
 import { createInterface } from "node:readline";
-import { open } from "@copse/client";
-import { bindToProcess } from "@copse/client/process";
-import { lock } from "@copse/recipes/lock";
-import { workQueue } from "@copse/recipes/work-queue";
+import { open } from "copse/client";
+import { bindToProcess } from "copse/client/process";
+import { lock } from "copse/recipes/lock";
+import { workQueue } from "copse/recipes/work-queue";
 
 const { urls, path, binding = {}, tokens, execPath, ...options } = JSON.parse(process.argv[2]);
 if (tokens)

@@ -9,11 +9,6 @@ import { basename, join } from "node:path";
 import { build } from "vite";
 
 const root = join(import.meta.dirname, "../..");
-const alias = [
-  { find: /^@copse\/([a-z]+)$/, replacement: join(root, "packages/$1/src/index.ts") },
-  { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: join(root, "packages/$1/src/$2.ts") },
-  { find: /^#web-socket$/, replacement: join(root, "packages/client/src/web-socket-node.ts") },
-];
 
 /** Finds a piece of code with any line breaks. */
 export function inAnyLayout(code) {
@@ -60,7 +55,6 @@ export async function bundle(entry, mutation = null) {
     root,
     configFile: false,
     logLevel: "error",
-    resolve: { alias },
     plugins: [mutate],
     build: {
       ssr: join(root, "test", entry),

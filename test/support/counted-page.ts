@@ -12,7 +12,7 @@ export interface DrivenPage {
 }
 
 const script = `
-import { open } from "@copse/client";
+import { open } from "copse/client";
 const url = new URL(location).searchParams.get("hub");
 const copse = open(url);
 const store = copse.store("/shop");

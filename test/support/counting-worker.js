@@ -5,8 +5,8 @@
  *   node counting-worker.js redlock|copse|fenced LOCK_PORT DATABASE_PORT
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { connect } from "@copse/client";
-import { withLock } from "@copse/recipes/lock";
+import { connect } from "copse/client";
+import { withLock } from "copse/recipes/lock";
 import { peerLibraries } from "./peer-libraries.js";
 
 const [kind, lockPort, databasePort] = process.argv.slice(2);

@@ -5,9 +5,9 @@
  *   node owning-worker.js URL,URL,… NAME [TOKEN]
  */
 import { once } from "node:events";
-import { connect } from "@copse/client";
-import { own } from "@copse/recipes/own";
-import { workQueue } from "@copse/recipes/work-queue";
+import { connect } from "copse/client";
+import { own } from "copse/recipes/own";
+import { workQueue } from "copse/recipes/work-queue";
 
 const [urls, name, token] = process.argv.slice(2);
 /** One clock for all processes of the machine. */

@@ -6,10 +6,10 @@ import { writeSync } from "node:fs";
 import https from "node:https";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
-import { connect, hostPorts } from "@copse/client";
-import { bindToProcess } from "@copse/client/process";
-import { openReader } from "@copse/client/reader";
-import { lock } from "@copse/recipes/lock";
+import { connect, hostPorts } from "copse/client";
+import { bindToProcess } from "copse/client/process";
+import { openReader } from "copse/client/reader";
+import { lock } from "copse/recipes/lock";
 
 const { url, token, kind, count, ...given } = JSON.parse(process.argv[2]);
 const sessionTimeoutMs = 10_000;

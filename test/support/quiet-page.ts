@@ -6,7 +6,7 @@ import { serveModulePage } from "./module-page.ts";
 import { Relay } from "./relay.ts";
 
 const script = `
-import { hostPorts, open } from "@copse/client";
+import { hostPorts, open } from "copse/client";
 window.log = [];
 const logged = (url, events) => {
   const received = (text) => {

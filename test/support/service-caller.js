@@ -1,9 +1,9 @@
 /** Sends 100 GETs and 10 POSTs a second to `payments` until its input ends, and prints a tally. */
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { open } from "@copse/client";
-import { fileCache } from "@copse/client/file-cache";
-import { services } from "@copse/recipes/service";
+import { open } from "copse/client";
+import { fileCache } from "copse/client/file-cache";
+import { services } from "copse/recipes/service";
 
 const { hub, token, cache, zone, sessionTimeoutMs } = JSON.parse(process.argv[2]);
 const tally = { sent: 0, failed: [], failedPosts: 0, failedTries: 0, zones: {} };

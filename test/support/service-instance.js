@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { open } from "@copse/client";
-import { services } from "@copse/recipes/service";
+import { open } from "copse/client";
+import { services } from "copse/recipes/service";
 
 const { hub, tokenFile, port, zone, sessionTimeoutMs } = JSON.parse(process.argv[2]);
 let mode = "good";

@@ -47,8 +47,8 @@ const runPython = (script: string, ...args: string[]): Process =>
 declare const turnsTaken: [token: number, turn: number][];
 
 const turnsOfPage = (hub: string, path: string, count: number): string => `
-  import { connect } from "@copse/client";
-  import { withLock } from "@copse/recipes/lock";
+  import { connect } from "copse/client";
+  import { withLock } from "copse/recipes/lock";
   const copse = await connect(${JSON.stringify(hub)});
   const taken = [];
   while (taken.length < ${count})

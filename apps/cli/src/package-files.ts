@@ -4,10 +4,6 @@ import { extname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { StaticFile } from "@copse/server";
 
-const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");
-
-export const version: string = (JSON.parse(manifest) as { readonly version: string }).version;
-
 const contentTypes: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",

@@ -4,7 +4,7 @@
  * It keeps the last good value while the connection is away, and never shows what the server has
  * not committed.
  */
-import { defineNode, openReader } from "@copse/client/reader";
+import { defineNode, openReader } from "copse/client/reader";
 import { members } from "./hub.js";
 
 const [hub] = members;
@@ -49,6 +49,6 @@ reader
 // A reader can't write, so the first click loads the full client.
 let writer;
 document.getElementById("more").addEventListener("click", async () => {
-  writer ??= import("@copse/client").then(({ open }) => open(hub, { sessionTimeoutMs: 10_000 }));
+  writer ??= import("copse/client").then(({ open }) => open(hub, { sessionTimeoutMs: 10_000 }));
   await (await writer).update(Web, (config) => ({ ...config, limit: config.limit + 1 }));
 });

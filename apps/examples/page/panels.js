@@ -1,7 +1,7 @@
 /** The lock, the election, the service and the members, live from the hub, and their buttons. */
-import { open } from "@copse/client";
-import { group } from "@copse/recipes/group";
-import { services } from "@copse/recipes/service";
+import { open } from "copse/client";
+import { group } from "copse/recipes/group";
+import { services } from "copse/recipes/service";
 import { members } from "./hub.js";
 
 const membersEveryMs = 250;

@@ -3,8 +3,8 @@
  * of another visitor.
  */
 
-import { canaries } from "@copse/client/canary";
-import { defineNode, openReader } from "@copse/client/reader";
+import { canaries } from "copse/client/canary";
+import { defineNode, openReader } from "copse/client/reader";
 import { members } from "./hub.js";
 
 const Settings = defineNode("/config/shop");

@@ -1,7 +1,7 @@
 /** Bots that each need exactly one worker. A worker prints its bots whenever they change. */
 import { once } from "node:events";
-import type { Copse } from "@copse/client";
-import { type Owner, own } from "@copse/recipes/own";
+import type { Copse } from "copse/client";
+import { type Owner, own } from "copse/recipes/own";
 
 export function runBots(copse: Copse, name: string, count: number): Owner {
   const bots = own(

@@ -8,9 +8,9 @@
 import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { connect, isCopseError } from "@copse/client";
-import { closeOnSignals } from "@copse/client/process";
-import { withLock } from "@copse/recipes/lock";
+import { connect, isCopseError } from "copse/client";
+import { closeOnSignals } from "copse/client/process";
+import { withLock } from "copse/recipes/lock";
 import { runBots } from "./bots.ts";
 
 const { values } = parseArgs({

@@ -4,7 +4,7 @@
  *
  * Invariant: only copies of one version share it, because it exposes their internals.
  */
-import { version } from "./session/version.ts";
+import { version } from "@copse/protocol/version";
 
 /** Returns the value of the first copy that has used this name. */
 export function acrossCopies<T>(name: string, own: T): T {

@@ -5,7 +5,6 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
-const commandFolders = ["node_modules/copse/apps/cli", "node_modules/@copse/cli"];
 const advice =
   "Deploy node_modules/copse with your app. For Next's standalone output, set " +
   'outputFileTracingIncludes: { "/*": ["./node_modules/copse/apps/cli/**"] }';
@@ -21,9 +20,8 @@ export async function commandFile(): Promise<string> {
 }
 
 function installedAbove(folder: string): string | undefined {
-  const found = commandFolders
-    .map((name) => resolve(folder, name, "bin/copse.js"))
-    .find(existsSync);
+  const file = resolve(folder, "node_modules/copse/apps/cli/bin/copse.js");
+  if (existsSync(file)) return file;
   const parent = resolve(folder, "..");
-  return found ?? (parent === folder ? undefined : installedAbove(parent));
+  return parent === folder ? undefined : installedAbove(parent);
 }

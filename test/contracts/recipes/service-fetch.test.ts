@@ -237,14 +237,10 @@ it.each([
     await registry.register("pay", { url, zone: "open" });
     // Node has undici's `Agent`, but exports it only through the first `fetch`.
     await fetch("data:,");
-    const dispatcherOf = (version: number) =>
-      Reflect.get(globalThis, Symbol.for(`undici.globalDispatcher.${version}`));
-    // In Node 26, version 1 is only a wrapper.
-    const Agent = (dispatcherOf(2) ?? dispatcherOf(1)).constructor;
+    const Agent = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2")).constructor;
     const through = (dial: (to: unknown, done: (error: null, to: unknown) => void) => void) =>
       ({ dispatcher: new Agent({ allowH2: true, connections: 1, connect: dial }) }) as object;
-    // Node 24 dials again after the abort, and would do so forever if it got the closed socket.
-    const open = through((_, done) => queueMicrotask(() => socket.destroyed || done(null, socket)));
+    const open = through((_, done) => queueMicrotask(() => done(null, socket)));
     server.once("request", good);
     await (await fetch(url, open)).text();
     server.once("request", async (request) => {

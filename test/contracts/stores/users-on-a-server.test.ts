@@ -152,7 +152,7 @@ it("options that are getters of a class apply beside auth", async () => {
 
 it("a client needs no BigInt, in its syntax or at run time", async () => {
   const { warnings: ofBundler } = await build({
-    stdin: { contents: 'export * from "@copse/client"', resolveDir: import.meta.dirname },
+    stdin: { contents: 'export * from "copse/client"', resolveDir: import.meta.dirname },
     ...{ bundle: true, write: false, format: "esm", target: "es2017" },
   });
   expect(ofBundler).toEqual([]);

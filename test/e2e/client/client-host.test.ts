@@ -52,8 +52,8 @@ describe("a lock's signal", () => {
     // Checks the signal in each turn, before any timer of the client, and prints the first result
     // after a pause.
     const script = `
-      import { connect } from "@copse/client";
-      import { lock } from "@copse/recipes/lock";
+      import { connect } from "copse/client";
+      import { lock } from "copse/recipes/lock";
       const client = await connect(${JSON.stringify(hub.url)}, { sessionTimeoutMs: 4_000 });
       const held = await lock(client, "/locks/stopped");
       let last = performance.now();
@@ -161,7 +161,7 @@ describe("a program that exits without awaiting its calls", () => {
     const path = `/${name.replaceAll(" ", "-")}`;
     await client.create(path);
     const script = `
-      import { connect } from "@copse/client";
+      import { connect } from "copse/client";
       const client = await connect(${JSON.stringify(hub.url)});
       const write = () => ["a", "b", "c"].map((name) => client.create("${path}/" + name));
       ${end}`;

@@ -12,7 +12,7 @@ afterAll(killAll);
 
 const contents = `
   import { Sender } from "ws";
-  import { connect } from "@copse/client";
+  import { connect } from "copse/client";
   const { frame } = Sender;
   let mask;
   Sender.frame = (data, options) => {

@@ -11,8 +11,8 @@ it("a lock is held, times out and is lost with the right errors", async () => {
   const script = `
     const { AbortController, AbortSignal } = (await import("abort-controller")).default;
     Object.assign(globalThis, { AbortController, AbortSignal });
-    const { connect } = await import("@copse/client");
-    const { lock, withLock } = await import("@copse/recipes/lock");
+    const { connect } = await import("copse/client");
+    const { lock, withLock } = await import("copse/recipes/lock");
     const [one, other] = [await connect("${hub.url}"), await connect("${hub.url}")];
     const own = new AbortController();
     console.log(await withLock(one, "/lock", { signal: own.signal }, async () => "held"));

@@ -22,8 +22,8 @@ afterAll(async () => {
 
 function run(code: string): Process {
   const script = `
-    import { openReader } from "@copse/client/reader";
-    import { liveValues } from "@copse/client/server";
+    import { openReader } from "copse/client/reader";
+    import { liveValues } from "copse/client/server";
     const url = "${hub.url}", waitMs = 60_000;
     const print = async (values, path) => console.log((await values.read(path, { initial: "none" })).value);
     ${code}`;

@@ -54,8 +54,8 @@ describe.runIf(isPossible).concurrent("if the first name server is down", () => 
   });
 
   it("a script that has blocked with a lock ends without waiting for a look-up", async () => {
-    const code = `import { connect } from "@copse/client";
-      import { lock } from "@copse/recipes/lock";
+    const code = `import { connect } from "copse/client";
+      import { lock } from "copse/recipes/lock";
       const copse = await connect("${url}", { sessionTimeoutMs: 24_000 });
       await lock(copse, "/locks/script");
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4_500);

@@ -7,9 +7,9 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { type Copse, connect } from "@copse/client";
-import { lock, lockHolder } from "@copse/recipes/lock";
-import { countJobs } from "@copse/recipes/work-queue";
+import { type Copse, connect } from "copse/client";
+import { lock, lockHolder } from "copse/recipes/lock";
+import { countJobs } from "copse/recipes/work-queue";
 import {
   afterAll,
   afterEach,

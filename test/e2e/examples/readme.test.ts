@@ -94,7 +94,7 @@ it("the first `npx copse` in a clone leaves its modules as they are", {
   // With an empty cache, npx links the clone and runs its `prepare`.
   const env = { ...process.env, npm_config_cache: temporaryFolder("npx") };
   expect(await new Process("npx", ["copse", "--version"], { cwd: root, env }).exited).toBe(0);
-  const code = `import { Copse } from "copse/client"; import * as own from "@copse/client";
+  const code = `import { Copse } from "copse/client"; import * as own from "copse/client";
     console.log(Copse === own.Copse);`;
   const cwd = join(root, "test");
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code], { cwd });

@@ -85,8 +85,8 @@ it("the worker of the guide continues after the hub was away for longer than its
   const port = await freePort();
   const hub = await serve(join(folder, "data"), port);
   const script = `
-    import { connect } from "@copse/client";
-    import { withLock } from "@copse/recipes/lock";
+    import { connect } from "copse/client";
+    import { withLock } from "copse/recipes/lock";
     ${code}
     const copse = await connect(${JSON.stringify(hub.url)}, { sessionTimeoutMs: 4_000 });
     copse.onState((state) => console.log(state));

@@ -154,8 +154,8 @@ describe("the command", () => {
   /** @param effect code that runs when the worker gets the value "new" */
   async function workers(path: string, count: number, effect: string): Promise<Process[]> {
     const script = `
-      import { connect } from "@copse/client";
-      import { canaries } from "@copse/client/canary";
+      import { connect } from "copse/client";
+      import { canaries } from "copse/client/canary";
       const store = (await connect("${hub.url}")).store("${path}", { rollout: canaries() });
       store.subscribe((value) => { console.log(value); if (value === "new") { ${effect} } });`;
     await copse(hub.url, "create", path, "old");

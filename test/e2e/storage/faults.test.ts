@@ -10,6 +10,7 @@ import { EnsembleProcesses, type MemberProcess } from "../../support/ensemble.ts
 import { temporaryFolder } from "../../support/hub.ts";
 import { mayUseAsRoot, run } from "../../support/machine.ts";
 import { command, killAll, Process, until } from "../../support/processes.ts";
+import { sized } from "../../support/sizes.ts";
 
 const cleanUps: (() => void)[] = [];
 
@@ -100,7 +101,7 @@ describe("a power cut", () => {
     mkdirSync(mounted);
     run("truncate", "-s", "64M", image);
     run("mkfs.ext4", "-q", "-F", image);
-    const cuts = Number(process.env["COPSE_POWER_CUTS"] ?? 3);
+    const cuts = sized(3, 20);
     let version = -1;
     for (let cut = 0; cut <= cuts; cut++) {
       run("mount", "-o", "loop", image, mounted);

@@ -31,8 +31,8 @@ afterAll(killAll);
 /** A program that calls `closeOnSignals` with each list of parts, and sends itself a signal. */
 const programOf = (lists: string[], signal = "SIGTERM"): string => `
   import { setTimeout as pause } from "node:timers/promises";
-  import { connect } from "@copse/client";
-  import { closeOnSignals } from "@copse/client/process";
+  import { connect } from "copse/client";
+  import { closeOnSignals } from "copse/client/process";
   const copse = await connect("${url}");
   copse.onState((state) => console.log(state));
   for (const parts of [${lists}]) closeOnSignals(copse, parts);
@@ -99,9 +99,9 @@ function startWith(
   const program = `
     import { once } from "node:events";
     import { setTimeout as pause } from "node:timers/promises";
-    import { connect } from "@copse/client";
-    import { closeOnSignals } from "@copse/client/process";
-    import { workQueue } from "@copse/recipes/work-queue";
+    import { connect } from "copse/client";
+    import { closeOnSignals } from "copse/client/process";
+    import { workQueue } from "copse/recipes/work-queue";
     const copse = await connect(${JSON.stringify(hub)}, { sessionTimeoutMs: 24_000 });
     copse.onState((state) => state === "closed" && console.log(state));
     const told = () => once(process.stdin.resume(), "end");
@@ -128,7 +128,7 @@ describe("a server among the parts", () => {
     const run = startWith(`
       import { createServer } from "node:http";
       import https from "node:https";
-      import { withLock } from "@copse/recipes/lock";
+      import { withLock } from "copse/recipes/lock";
       import express from "express";
       ${before}
       const app = express().get("/", async (request, response) => { ${route} });
@@ -319,8 +319,8 @@ it.each([
 ])("X13: a second call with %s lets the job of the first finish", async (name, second) => {
   const queue = `/${name.replaceAll(" ", "-")}`;
   const run = startWith(`
-    import { traced } from "@copse/client/opentelemetry";
-    const file = new URL("process/close-on-signals.js?copy", import.meta.resolve("@copse/client/process"));
+    import { traced } from "copse/client/opentelemetry";
+    const file = new URL("process/close-on-signals.js?copy", import.meta.resolve("copse/client/process"));
     const copy = await import(file);
     ${midJob(queue)}
     const asking = { close: () => pause(1).then(() => copse.sync()).finally(() => console.log("asked")) };
@@ -596,7 +596,7 @@ it("X13: the exit code stays 0 if the program closes its client", async () => {
 
 it("X13: the exit code stays 0 if the program closes a client whose tokens were refused", async () => {
   const run = startWith(`
-    const { open } = await import("@copse/client");
+    const { open } = await import("copse/client");
     const other = open("${url}", { token: "wrong" });
     closeOnSignals(other);
     while (other.refusal === null) await pause(10);
@@ -606,8 +606,8 @@ it("X13: the exit code stays 0 if the program closes a client whose tokens were 
 
 it("X13: it warns in a worker thread, which gets no signals", async () => {
   const thread = `(async () => {
-    const copse = await (await import("@copse/client")).connect("${url}");
-    (await import("@copse/client/process")).closeOnSignals(copse);
+    const copse = await (await import("copse/client")).connect("${url}");
+    (await import("copse/client/process")).closeOnSignals(copse);
     await copse.close();
   })()`;
   const program = `new (require("node:worker_threads").Worker)(${JSON.stringify(thread)}, { eval: true })`;

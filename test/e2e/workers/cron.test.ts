@@ -251,8 +251,8 @@ describe("a cron job", () => {
 /** Starts a worker with an endless job. It prints each run. */
 function startWorker(offset: number, missed: string): Process {
   const script = `
-    import { connect, hostPorts } from "@copse/client";
-    import { schedule } from "@copse/recipes/cron";
+    import { connect, hostPorts } from "copse/client";
+    import { schedule } from "copse/recipes/cron";
     const ports = { ...hostPorts, wallNow: () => Date.now() + ${offset} };
     const copse = await connect("${hub.url}", { ports, sessionTimeoutMs: 4_000 });
     schedule(copse, "/cron/report", "0,30 0 0 1 1 *", ({ at, attempt, token }) => {

@@ -34,11 +34,11 @@ async function run(code: string, ...flags: string[]) {
 }
 
 const withClient = (code: string, options = "") => `
-  import { connect, hostPorts } from "@copse/client";
-  import { lead } from "@copse/recipes/election";
-  import { lock } from "@copse/recipes/lock";
-  import { own } from "@copse/recipes/own";
-  import { workQueue } from "@copse/recipes/work-queue";
+  import { connect, hostPorts } from "copse/client";
+  import { lead } from "copse/recipes/election";
+  import { lock } from "copse/recipes/lock";
+  import { own } from "copse/recipes/own";
+  import { workQueue } from "copse/recipes/work-queue";
   const open = () => connect("${hub.url}", { sessionTimeoutMs: 4_000, ${options} });
   const copse = await open();
   const block = ({ signal }) => {
@@ -67,17 +67,13 @@ describe.concurrent("X8: a block right after the first", () => {
   });
 
   it("lock loses it where threads are forbidden, and the client says so", async () => {
-    const flag = ["--permission", "--experimental-permission"].find((one) =>
-      process.allowedNodeEnvironmentFlags.has(one),
-    )!;
-    const network = process.allowedNodeEnvironmentFlags.has("--allow-net") ? ["--allow-net"] : [];
     const code = withClient('block(await lock(copse, "/locks/forbidden"))');
-    const { out, err } = await run(code, flag, "--allow-fs-read=*", ...network);
+    const { out, err } = await run(code, "--permission", "--allow-fs-read=*", "--allow-net");
     expect([out, err]).toEqual(["lost", expect.stringContaining("No thread has pinged")]);
   });
 
   it("lock keeps it in a worker thread", async () => {
-    const code = `${blockedHolder("@copse")} console.log(await holdBlocked("${hub.url}"));`;
+    const code = `${blockedHolder} console.log(await holdBlocked("${hub.url}"));`;
     const outer = `import { Worker } from "node:worker_threads";
       new Worker(${JSON.stringify(code)}, { eval: true });`;
     expect((await run(outer)).out).toBe("held");
@@ -85,7 +81,7 @@ describe.concurrent("X8: a block right after the first", () => {
 
   it("lock keeps it in a minified bundle of esbuild", async () => {
     const outfile = join(temporaryFolder("bundle"), "app.cjs");
-    const contents = `${blockedHolder("@copse")} holdBlocked("${hub.url}").then(console.log);`;
+    const contents = `${blockedHolder} holdBlocked("${hub.url}").then(console.log);`;
     const how = { bundle: true, minify: true, keepNames: true, platform: "node" } as const;
     await build({ stdin: { contents, resolveDir: cwd }, outfile, ...how });
     const program = new Process(process.execPath, [outfile]);
@@ -119,7 +115,7 @@ it("two copies of the README's worker never overlap in a block of 40 s", {
   const blocks = readFileSync(join(root, "README.md"), "utf8").split(/```\w*\n/);
   const worker = blocks
     .find((block) => block.includes("withLock"))!
-    .replaceAll('"copse/', '"@copse/')
+    .replaceAll('"copse/', '"copse/')
     .replace("ws://127.0.0.1:7181", hub.url);
   // The worker's own step is its line of output, so that is what blocks.
   const slowStep = `const { log } = console;

@@ -27,9 +27,9 @@ async function run(program: string) {
   const path = `/work-${++paths}`;
   await workQueue(admin, `${path}/q`).put("");
   const code = `
-    import { connect, watchForCrash } from "@copse/client";
-    import { schedule } from "@copse/recipes/cron";
-    import { workQueue } from "@copse/recipes/work-queue";
+    import { connect, watchForCrash } from "copse/client";
+    import { schedule } from "copse/recipes/cron";
+    import { workQueue } from "copse/recipes/work-queue";
     const copse = await connect("${hub.url}");
     let worker;
     const running = (start) => new Promise((begun) => start((job) => new Promise(() => begun(job))));

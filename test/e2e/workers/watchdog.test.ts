@@ -252,8 +252,8 @@ it("X10: a standby keeps the session that a killed worker has stored with keep",
 
 it("X10: a thread that has closed its client leaves no zombie", async () => {
   const job = `
-    const copse = await (await import("@copse/client")).connect("${hub.url}");
-    await (await import("@copse/client/process")).bindToProcess(copse, { watchdog: true });
+    const copse = await (await import("copse/client")).connect("${hub.url}");
+    await (await import("copse/client/process")).bindToProcess(copse, { watchdog: true });
     await copse.close();
     process.exit();`;
   const program = `

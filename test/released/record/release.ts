@@ -17,9 +17,8 @@ export async function record(commit: string): Promise<string> {
   const folder = join(records, commit);
   if (existsSync(folder)) throw new Error(`${commit} is recorded already, in ${folder}`);
   const command = buildCommit(commit);
-  const build = join(command, "../../../..");
   try {
-    const { files, ...stored } = await storeSamples(command, build);
+    const { files, ...stored } = await storeSamples(command);
     const json = (value: unknown): string => `${JSON.stringify(value, null, 1)}\n`;
     const texts = {
       "surface.json": json(await surfaceOf(command)),
@@ -28,7 +27,7 @@ export async function record(commit: string): Promise<string> {
       "replaced.json.gz": gzipSync(json(await replacedMemberSamples(command))),
       "init.json.gz": gzipSync(json(initSamplesOf(command))),
       "used-folder.json.gz": gzipSync(json(await usedFolderSamples(command))),
-      "app.json.gz": gzipSync(json(await appSamplesOf(build))),
+      "app.json.gz": gzipSync(json(await appSamplesOf(command))),
     };
     for (const older of releases()) rmSync(join(records, older, "surface.json"), { force: true });
     mkdirSync(folder, { recursive: true });

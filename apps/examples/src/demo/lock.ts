@@ -1,7 +1,7 @@
 /** A lock: workers take turns to raise a counter, and no number is used twice. */
 import { setTimeout as work } from "node:timers/promises";
-import type { Copse } from "@copse/client";
-import { withLock } from "@copse/recipes/lock";
+import type { Copse } from "copse/client";
+import { withLock } from "copse/recipes/lock";
 
 /** It ends when the client is closed. */
 export async function takeTurns(copse: Copse, name: string): Promise<void> {

@@ -5,9 +5,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Copse } from "@copse/client";
-import type { Closable } from "@copse/client/process";
-import { services } from "@copse/recipes/service";
+import type { Copse } from "copse/client";
+import type { Closable } from "copse/client/process";
+import { services } from "copse/recipes/service";
 
 export async function servePrices(copse: Copse, name: string): Promise<Closable> {
   const server = createServer((_request, response) => response.end(`4.20, says ${name}\n`));

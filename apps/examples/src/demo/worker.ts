@@ -1,6 +1,6 @@
 /** A worker of the demo: `node worker.js NAME URL…` */
-import { connect } from "@copse/client";
-import { bindToProcess, closeOnSignals } from "@copse/client/process";
+import { connect } from "copse/client";
+import { bindToProcess, closeOnSignals } from "copse/client/process";
 import { runBots } from "../bots.ts";
 import { runForLeader } from "./election.ts";
 import { takeTurns } from "./lock.ts";

@@ -1,6 +1,6 @@
 /**
- * Recognizes values that have a view of their own: feature flags, as `@copse/openfeature` reads
- * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
+ * Recognizes values that have a view of their own: feature flags, as `copse/openfeature` reads
+ * them, and the state of a cron job, as `copse/recipes/cron` writes it.
  */
 
 import { hasFlags, parsed, textIn } from "@copse/analysis/kinds";

@@ -20,13 +20,12 @@ const pathVariables = /^(NODE_EXTRA_CA_CERTS|SSL_CERT_FILE|SSL_CERT_DIR|OPENSSL_
 const proxyVariables = /^(https?|no)_proxy$/i;
 
 export function nodeSettings(): NodeSettings {
-  const { env, execArgv, versions } = process;
+  const { env, execArgv } = process;
   // A later flag wins, and Node reads `_` as `-`.
   const given = [...(env["NODE_OPTIONS"] ?? "").split(/[\s"]+/), ...execArgv].map((flag) =>
     flag.replaceAll("_", "-"),
   );
   const flags = ["--no-warnings", ...given.filter((flag) => networkFlags.test(flag))];
-  if (Number.parseInt(versions.node, 10) < 22) flags.push("--experimental-websocket");
   const variables: Record<string, string> = {};
   const proxy: Record<string, string> = { NODE_USE_ENV_PROXY: "1" };
   for (const [name, value = ""] of Object.entries(env)) {

@@ -1,6 +1,6 @@
 /** The host's functions. */
+import { version } from "@copse/protocol/version";
 import { hostName, WebSocket } from "#web-socket";
-import { version } from "../session/version.ts";
 import { hostClock } from "./host-clock.ts";
 import type { ClientPorts, Transport } from "./transport.ts";
 import { transportBy } from "./web-socket-transport.ts";

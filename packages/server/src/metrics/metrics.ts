@@ -1,6 +1,6 @@
 /** Registers the rows of metrics with prom-client. */
+import { version } from "@copse/protocol/version";
 import { Counter, collectDefaultMetrics, Gauge, Registry } from "prom-client";
-import { version } from "../version.ts";
 import { registerHistogram } from "./histogram-metric.ts";
 import {
   fullName,

@@ -2,6 +2,7 @@
  * OpenTelemetry spans for requests, if the process has an SDK (`node --import …`). A span continues
  * the request's trace, or begins one.
  */
+import { version } from "@copse/protocol/version";
 import type { Tally } from "@copse/replica";
 import {
   type Context,
@@ -10,7 +11,6 @@ import {
   SpanKind,
   trace,
 } from "@opentelemetry/api";
-import { version } from "../version.ts";
 
 export function spanRequests(tally: Tally, member: string): void {
   const tracer = trace.getTracer("@copse/server", version);

@@ -1,11 +1,13 @@
 /** The scenes of containers.timed.test.ts. Arguments: a scene, and the previous release. */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ConnectOptions, connect } from "@copse/client";
-import { lock } from "@copse/recipes/lock";
+import { type ConnectOptions, connect } from "copse/client";
+import { lock } from "copse/recipes/lock";
 import { parse } from "yaml";
+import { moduleOf } from "../../../support/module-of.js";
 import { command, Process, root } from "../../../support/processes.ts";
 import { buildImage, Container, healthCheck } from "./container.ts";
 import { ingressUrls, startIngresses } from "./ingress.ts";
@@ -43,8 +45,9 @@ async function holders(
   build = root,
   url = service,
 ): Promise<() => number> {
-  const client = await import(join(build, "packages/client/dist/index.js"));
-  const recipe = await import(join(build, "packages/recipes/dist/lock.js"));
+  const command = join(build, "apps/cli/bin/copse.js");
+  const client = await import(moduleOf("copse/client", command));
+  const recipe = await import(moduleOf("copse/recipes/lock", command));
   const locks: { readonly isHeld: boolean }[] = [];
   while (locks.length < (url === service ? 90 : 30))
     locks.push(await recipe.lock(await client.connect(url, options), `/locks/${++paths}`));

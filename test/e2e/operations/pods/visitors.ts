@@ -8,7 +8,7 @@ import { root } from "../../../support/processes.ts";
 import type { Container } from "./container.ts";
 import { gateway, names, sh } from "./network.ts";
 
-const contents = `import { connect, defineNode } from "@copse/client";
+const contents = `import { connect, defineNode } from "copse/client";
   const copse = await connect(location.hash.slice(1), { readOnly: true });
   copse.store(defineNode("/config/site"), { initial: 0 })
     .subscribe((value) => (document.body.textContent = "value " + value));`;

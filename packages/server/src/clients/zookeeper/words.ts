@@ -5,6 +5,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { hostname, release, type, userInfo } from "node:os";
 import { join } from "node:path";
+import { version } from "@copse/protocol/version";
 import type { Member } from "@copse/replica";
 import {
   configText,
@@ -16,7 +17,6 @@ import {
 } from "@copse/zookeeper";
 import { openFilesMax } from "../../file-limit.ts";
 import type { ServerConfig } from "../../settings/config.ts";
-import { builtAt, version } from "../../version.ts";
 import type { ZookeeperSocket } from "./zookeeper-socket.ts";
 
 export interface WordSources {
@@ -31,6 +31,7 @@ export interface WordSources {
 }
 
 type Figure = string | number;
+const builtAt = statSync(import.meta.filename).mtime;
 const build = `3.8.0-copse-${version}, built on ${builtAt.toISOString().slice(0, 16).replace("T", " ")} UTC`;
 const listedMax = 10_000;
 

@@ -1,2 +1,0 @@
-/** Written by `version.js` at each release. */
-export const version = "0.17.0";

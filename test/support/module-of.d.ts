@@ -1,0 +1,1 @@
+export function moduleOf(name: string, command?: string): string;
