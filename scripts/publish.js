@@ -1,5 +1,5 @@
 /**
- * `npm run release:publish`: publishes the root, under the name that `config` of its manifest gives.
+ * `npm run release:publish`: publishes the root under the name in `config` of its manifest.
  *
  * `--pack DIR` only writes the tarball, and `--from DIR` only publishes it, without installing
  * or running any dependency.

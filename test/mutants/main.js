@@ -1,6 +1,6 @@
 /**
- * `npm run test:mutants -- PATH… [--survivors]`: changes the sources below each path in small ways, and
- * prints the changes that no quick test notices. See "Mutants" in test/README.md.
+ * `npm run test:mutants -- PATH… [--survivors]`: changes the sources below each path in small ways,
+ * and prints the changes that no quick test notices. See "Mutants" in test/README.md.
  *
  * Invariant: it fails for a survivor that `survivors.txt` doesn't list, and for an entry that
  * doesn't survive.

@@ -1,6 +1,7 @@
 /**
- * What `npm run test:mutants` changes, and the quick tests that must notice it. Each entry is a file or
- * a folder. A test that isn't named here doesn't count, because every survivor runs all of them.
+ * What `npm run test:mutants` changes, and the quick tests that must notice it. Each entry is a
+ * file or a folder. A test that isn't named here doesn't count, because every survivor runs all of
+ * them.
  */
 
 /** @typedef {{ sources: readonly string[], tests: readonly string[] }} Target */

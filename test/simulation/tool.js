@@ -1,4 +1,4 @@
-/** `npm run simulate`, `npm run simulate:bugs` and `check-history`. Scripts can use the exit code. */
+/** `npm run simulate`, `simulate:bugs` and `check-history`. Scripts can use the exit code. */
 import { readFileSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -10,6 +10,7 @@ const ignore = (): void => {};
 describe.each(["client", "reader"])("pages with a %s", (kind) => {
   async function site(count: number, errors = true) {
     vi.stubGlobal("document", {});
+    vi.stubGlobal("localStorage", undefined);
     const hub = new TestEnsemble();
     onTestFinished(async () => {
       await hub.close();
