@@ -134,7 +134,7 @@ it("vitest's reporter records all that a killed run has seen", { tags: "ci" }, a
     "5.test.js": test("() => new Promise(() => {}), 60_000"),
     "vitest.config.js": `import { BaseSequencer } from "vitest/node";
       import { Progress } from ${JSON.stringify(join(root, "test/support/progress.ts"))};
-      const progress = new Progress(true);
+      const progress = new Progress(true, ["quick"]);
       class ByName extends BaseSequencer {
         sort = (files) => files.sort((a, b) => a.moduleId.localeCompare(b.moduleId));
       }
