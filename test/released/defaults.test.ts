@@ -18,7 +18,7 @@ async function serveWith(program: string, flags: string[], env = process.env): P
   return hub;
 }
 
-it("a hub of init goes on, and gets /app from the commands of init --update", async () => {
+it("a hub of init goes on, and init --update restores its had-data", async () => {
   const old = buildCommit(previousCommit());
   const top = join(temporaryFolder("of-init"), "hub");
   const [config, listen] = [join(top, "copse.json"), `127.0.0.1:${await freePort()}`];
@@ -29,13 +29,11 @@ it("a hub of init goes on, and gets /app from the commands of init --update", as
   await copse(`ws://${listen}`, ...worker, "create", "/jobs/kept", "1");
   await before.kill9();
   fs.rmSync(join(top, "had-data"));
-  const updated = await copseOffline("init", top, "--update", "-o", "json");
+  await copseOffline("init", top, "--update");
   expect(fs.readFileSync(join(top, "had-data"), "utf8")).toContain('"cluster"');
 
   await serveWith(command, flags);
   expect((await copse(`ws://${listen}`, ...worker, "get", "/jobs/kept")).out.trim()).toBe("1");
-  const script = JSON.parse(updated.out).commands.join("\n");
-  run("sh", "-ec", `copse() { '${process.execPath}' '${command}' "$@"; }\n${script}`);
   expect((await copse(`ws://${listen}`, ...worker, "create", "/app/new", "1")).code).toBe(0);
   expect((await copseOffline("history", "/app/new", "--config", config)).out).toContain(
     "hub:worker",

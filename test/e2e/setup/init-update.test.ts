@@ -7,7 +7,8 @@ import { type Copse, connect } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { restoreInitSamples } from "../../released/record/init.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { copse, freePort, killAll, until } from "../../support/processes.ts";
+import { run } from "../../support/machine.ts";
+import { command, copse, freePort, killAll, until } from "../../support/processes.ts";
 import { copseOffline, serveFolder, tokenFrom } from "../../support/written-hub.ts";
 
 const { top: samples } = restoreInitSamples("650c19ab");
@@ -48,6 +49,19 @@ it.each(["single", "members"])(
     });
   },
 );
+
+it("the commands of init --update give a hub of 0.16 its /app", async () => {
+  const { commands } = JSON.parse((await copseOffline("init", top, "--update", "-o", "json")).out);
+  run(
+    "sh",
+    "-ec",
+    `copse() { '${process.execPath}' '${command}' --url ${url} "$@"; }\n${commands.join("\n")}`,
+  );
+  await (await clientOf("worker", "worker")).create("/app/new", "1");
+  expect((await copseOffline("history", "/app/new", "--config", config)).out).toContain(
+    "hub:worker",
+  );
+});
 
 it.each(["fb1369bf", "0b69d83a"])("init --update refuses the folder of %s", async (commit) => {
   const folder = join(restoreInitSamples(commit).top, "members");
