@@ -52,10 +52,7 @@ it("users read only of variables that the product has", () => {
     ...inRoot("apps/operations/container/Containerfile", "apps/operations/kubernetes/copse.yaml"),
   ];
   // An upgrade step names the variable that it replaces.
-  expect(unknownIn(files, forUsers)).toEqual([
-    "apps/docs/operating/upgrading.md: COPSE_CREDENTIAL",
-    "CHANGELOG.md: COPSE_CREDENTIAL",
-  ]);
+  expect(unknownIn(files, forUsers)).toEqual(["CHANGELOG.md: COPSE_CREDENTIAL"]);
 });
 
 it("contributors also read of those of the tests and scripts", () => {

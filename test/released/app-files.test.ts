@@ -8,7 +8,7 @@ import { services } from "@copse/recipes/service";
 import { describe, expect, it, onTestFinished } from "vitest";
 import "../support/fresh-build.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { root } from "../support/processes.ts";
+import { command } from "../support/processes.ts";
 import { type AppSamples, appSamplesOf } from "./record/app-files.ts";
 import { recorded, records, releases, restoreFiles } from "./record/records.ts";
 
@@ -43,6 +43,6 @@ describe.each(releases().filter((commit) => existsSync(join(records, commit, nam
 );
 
 it("the next record has a file cache", { tags: "ci" }, async () => {
-  const { files } = await appSamplesOf(root);
+  const { files } = await appSamplesOf(command);
   expect(Object.keys(files).filter((file) => file.startsWith("cache"))).toHaveLength(2);
 });
