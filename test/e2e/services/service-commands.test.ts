@@ -347,6 +347,18 @@ it("two follows set up a new nginx, whose check needs both files", async () => {
   for (const name of names) expect(textOf(`${name}.servers`)).toBe("server 127.0.0.1:8000;\n");
 });
 
+it("follow creates a private file for a value, and the usual file for a list of servers", async () => {
+  const modeOf = (name: string) => statSync(join(top, name)).mode & 0o777;
+  await admin.create("/config/key", "secret", { parents: true });
+  await services(admin).register("listed", { url: "http://127.0.0.1:8000" });
+  writeFileSync(join(top, "usual"), "");
+  await begin("reader", "follow", "/config/key", "--file", "key").printed(/updated/);
+  const list = ["/services/listed", "--format", "prometheus", "--file", "listed"];
+  await begin("reader", "follow", ...list).printed(/updated/);
+  expect(modeOf("key")).toBe(0o600);
+  expect(modeOf("listed")).toBe(modeOf("usual"));
+});
+
 const endsWithNewline = 'test -z "$(tail -c 1 "$COPSE_NEW_FILE")"';
 
 it("a file keeps its last newline through apply and follow, which HAProxy needs", async () => {

@@ -9,9 +9,11 @@ import { dirname, join } from "node:path";
 
 type FileContent = Parameters<typeof writeFile>[1];
 
-/** For values that may be secret: only the owner may read the file. */
+/** Of a file with a value, which may be secret: only the owner may read it. */
+export const privateMode = 0o600;
+
 export async function writePrivateFile(file: string, content: FileContent): Promise<void> {
-  const written = await replaceFile(file, content, 0o600);
+  const written = await replaceFile(file, content, privateMode);
   // Lazy: it loads the code of a server.
   if (written !== null) (await import("@copse/server")).syncFolder(dirname(written));
 }

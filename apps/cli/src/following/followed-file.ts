@@ -2,10 +2,12 @@
  * A file that is replaced, checked and reloaded.
  *
  * Invariants:
- * - A reader sees a whole file, with the mode and the owner that it had.
+ * - A reader sees a whole file, with the mode and the owner that it had. A new file with a value
+ *   is private.
  * - A check such as `nginx -t` reads the file in its place. The last good file waits beside it
  *   meanwhile, and returns if the check fails, or at the next start after a crash.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -27,6 +29,7 @@ import type { Socket } from "node:net";
 import { basename, dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { UsageError } from "../exit-code.ts";
+import { privateMode } from "../files/whole-files.ts";
 import { ProcessFamily } from "../supervising/process-tree.ts";
 
 export interface FileCommands {
@@ -59,9 +62,13 @@ export class FollowedFile {
   readonly #unloaded: string;
   readonly #commands: FileCommands;
   readonly #standIn: string | undefined;
+  readonly #firstMode: number;
 
-  /** @param standIn takes the place of a last good file if the first check fails */
-  constructor(given: string, commands: FileCommands, standIn?: string) {
+  /**
+   * @param isPublic true if other users may read a new file
+   * @param standIn takes the place of a last good file if the first check fails
+   */
+  constructor(given: string, commands: FileCommands, isPublic: boolean, standIn?: string) {
     // A link stays a link.
     const file = targetOf(given);
     if (statSync(file, { throwIfNoEntry: false })?.isFile() === false)
@@ -74,6 +81,7 @@ export class FollowedFile {
     this.#file = file;
     this.#commands = commands;
     this.#standIn = standIn;
+    this.#firstMode = isPublic ? 0o666 : privateMode;
     // These names match neither `*` nor `*.conf`.
     this.#staged = join(dirname(file), `.${basename(file)}.new`);
     this.#lastGood = join(dirname(file), `.${basename(file)}.good`);
@@ -141,7 +149,8 @@ export class FollowedFile {
     const staged = this.#staged;
     const present = statSync(this.#file, { throwIfNoEntry: false });
     rmSync(staged, { force: true });
-    writeFileSync(staged, content, { flag: "wx", mode: present ? 0o600 : 0o666, flush: true });
+    const mode = present ? privateMode : this.#firstMode;
+    writeFileSync(staged, content, { flag: "wx", mode, flush: true });
     if (present === undefined) return staged;
     // Only root can give a file away, but its owner can choose among its own groups.
     if (process.getuid?.() === 0) chownSync(staged, present.uid, present.gid);
