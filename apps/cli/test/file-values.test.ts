@@ -85,7 +85,7 @@ it.each([
   ['a: "\\x0012"', '{"a":"\\u000012"}'],
   ["__proto__: {a: 1}", '{"__proto__":{"a":1}}'],
   ["%YAML 1.1\n---\n- 2001-12-14\n- yes\n- <<: {a: 010}", '["2001-12-14",true,{"a":8}]'],
-  ["a: !!float 1", '{"a":1}'],
+  ["a: !!float 1", '{"a":1.0}'],
 ])("reads %j", (text, json) => {
   expect(outcomeOf(text)).toEqual({ json });
 });
@@ -152,7 +152,7 @@ const exported = (value: unknown, former: string) =>
 
 it("keeps the keys of YAML as they are written, also in an export", () => {
   const text = "3.10: 1 # new\n3.1: 1.50\n01234: 0755\n1e3: 1\nTRUE: 1\n";
-  const json = '{"3.10":1,"3.1":1.5,"01234":755,"1e3":1,"TRUE":1}';
+  const json = '{"3.10":1,"3.1":1.50,"01234":755,"1e3":1,"TRUE":1}';
   expect(outcomeOf(text)).toEqual({ json });
   expect(exported(json.replace(":1,", ":2,"), text)).toBe(text.replace("1 #", "2 #"));
 });
@@ -231,4 +231,21 @@ it.each([
 ])("writes %j into a .env file only so that a shell expands nothing", (A, wanted) => {
   const written = contentFor(JSON.stringify({ A }), { file: "a.env", ending: ".env" }, null);
   expect(String(written)).toBe(wanted);
+});
+
+it.each([
+  ["[1.0, 0.0, -0.0, 2.50, 1e3, 1.5E-7]", "[1.0,0.0,-0.0,2.50,1e3,1.5E-7]"],
+  ["0.1234567890123456789", "0.1234567890123456789"],
+  ["[+1.0, .5, -.5, 1., 01.5, 1.e3]", "[1.0,0.5,-0.5,1.0,1.5,1.0e3]"],
+  ["[1, +1, 0x10, 0o10]", "[1,1,16,8]"],
+])("keeps the spelling of the numbers in %s as far as JSON allows", (text, json) => {
+  expect(outcomeOf(text)).toEqual({ json });
+});
+
+it.each([
+  ["rate: 1 # why\n", '{"rate":1.0}', "rate: 1.0 # why\n"],
+  ["rate: 1.0 # why\n", '{"rate":1}', "rate: 1 # why\n"],
+  ["", '{"a":1e3,"b":0.0}', "a: 1e3\nb: 0.0\n"],
+])("exports into %j the spelling of %s", (former, json, wanted) => {
+  expect(exported(json, former)).toBe(wanted);
 });

@@ -29,7 +29,7 @@ const knownFields = "path data data64 acl default ttl container counter ephemera
  * @throws Error
  */
 export function parseImport(
-  text: readonly string[],
+  text: Iterable<string>,
   isUnchecked: boolean,
   conflict: Conflict,
   hasAcls = true,

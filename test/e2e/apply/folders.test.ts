@@ -104,7 +104,7 @@ it("keeps each digit of long numbers, and applies a change of the last one", asy
   expect(await valuesAt("/long")).toEqual({
     ".": null,
     api: '{ "id": 9007199254740993 }',
-    web: '{"id":9007199254740993,"limits":[1,16,2.5]}',
+    web: '{"id":9007199254740993,"limits":[1,16,2.50]}',
   });
   writeFileSync(join(folder, "api.json"), '{"id":9007199254740992}');
   const dry = await run("apply", folder, "--to", "/long", "--dry-run", ...overwrite);
@@ -112,6 +112,13 @@ it("keeps each digit of long numbers, and applies a change of the last one", asy
   expect((await run("apply", folder, "--to", "/long", ...overwrite)).out).toBe(
     "changed /long/api\n",
   );
+});
+
+it("stores YAML's 1.0 as it is spelled, also over a 1, which is no drift", async () => {
+  await run("history", "on", "/rate");
+  await run("apply", folderOf({ "flags.yaml": "rate: 1" }), "--to", "/rate");
+  await run("apply", folderOf({ "flags.yaml": "rate: 1.0" }), "--to", "/rate");
+  expect((await client.get("/rate/flags")).data).toBe('{"rate":1.0}');
 });
 
 it("leaves alone what other clients write meanwhile", async () => {

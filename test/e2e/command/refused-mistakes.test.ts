@@ -4,8 +4,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
+import { restore } from "@copse/client/history";
 import { lock } from "@copse/recipes/lock";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { withEnoughTime } from "../../support/enough-time.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
 import { command, copse, killAll, Process } from "../../support/processes.ts";
@@ -173,14 +175,80 @@ describe("in a terminal", () => {
   });
 });
 
-it("reads fail at a member without a quorum, unless they accept stale values", async () => {
-  const { members } = await EnsembleProcesses.start(3);
-  const [last, ...others] = members;
-  await copse(last!.url, "create", "/a", "1");
-  for (const member of others) await member.process.kill9();
-  for (const name of ["get", "export"]) {
-    const refused = await copse(last!.url, name, "/a", "--timeout", "1s");
+describe("at a member without a quorum", () => {
+  let url: string;
+  const cases = folderWith(
+    "cases.json",
+    '[{"identity":[],"perm":"read","path":"/a","expected":true}]',
+  );
+  const reads = [
+    ...["get /a", "export /a", "history /a", "diff /a", "search 1", "getacl /a", "explain read /a"],
+    ...["rules get", "rules check CASES", "schema get /a", "quota list", "revoked", "session list"],
+    ...["locks", "locks --reservations", "jobs /a", "owners /a", "cron", "services", "rollouts"],
+  ];
+  const read = (line: string, ...more: string[]) =>
+    copse(
+      url,
+      ...line.split(" ").map((word) => word.replace("CASES", join(cases, "cases.json"))),
+      ...more,
+    );
+
+  beforeAll(async () => {
+    const [last, ...others] = (await EnsembleProcesses.start(3)).members;
+    url = last!.url;
+    await read("history on /a");
+    await read("create /a 1");
+    for (const name of ["workers", "jobs"]) await read(`create /a/${name}`);
+    await read("schema set /a", join(folderWith("a.json", "{}"), "a.json"));
+    for (const member of others) await member.process.kill9();
+  });
+
+  it.each(reads)("%s fails, unless it accepts stale values", async (line) => {
+    const refused = await withEnoughTime(
+      (ms) => read(line, "--timeout", `${ms}`),
+      /no answer yet|Is a hub running|The hub at/,
+    );
     expect(refused).toMatchObject({ code: 5, err: expect.stringContaining("--stale") });
-    expect((await copse(last!.url, name, "/a", "--stale")).code).toBe(0);
-  }
+    expect(await read(line, "--stale")).toMatchObject({ code: 0 });
+  });
+
+  it.each(["member list", "whoami", "time"])("%s still describes that member", async (line) => {
+    expect(await read(line)).toMatchObject({ code: 0 });
+  });
+});
+
+describe("restore", () => {
+  let before: number;
+  beforeAll(async () => {
+    before = (await client.create("/kept/earlier")).stat.czxid;
+    await client.create("/kept/later", "1");
+    await client.set("/kept/later", "2");
+  });
+
+  it.each([[], ["--tree"]])(
+    "refuses a zxid at which the znode didn't exist %s",
+    async (...flags) => {
+      const refused = await run(`restore /kept/later --at ${before}`, ...flags);
+      expect(refused).toMatchObject({ code: 2, err: expect.stringContaining(`--at v${before}`) });
+      expect(await exists("/kept/later")).toBe(true);
+    },
+  );
+
+  it("refuses that zxid in a program too", async () => {
+    await expect(restore(client, "/kept/later", before)).rejects.toMatchObject({
+      code: "BAD_ARGUMENTS",
+    });
+  });
+
+  it("takes the zxid that has created the znode", async () => {
+    await run(`restore /kept/later --at ${before + 1}`);
+    expect((await client.get("/kept/later")).data).toBe("1");
+  });
+
+  it("deletes a newer znode below a folder that existed", async () => {
+    const { czxid } = (await client.create("/kept/former")).stat;
+    await client.create("/kept/former/new");
+    await run(`restore /kept/former --tree --at ${czxid}`);
+    expect(await exists("/kept/former/new")).toBe(false);
+  });
 });

@@ -1,4 +1,5 @@
 /** rules, explain, whoami. */
+
 import { type Copse, isCopseError, type Permission } from "@copse/client";
 import { parentOf } from "@copse/client/path";
 import { formatJson } from "@copse/client/subtree-text";
@@ -6,13 +7,14 @@ import { lockoutSubject } from "@copse/protocol/layouts";
 import { ruleRoots } from "@copse/server/rule-roots";
 import { UsageError } from "../exit-code.ts";
 import { inputTextOf, jsonIn } from "../files/text-files.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { note, print, printLines, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 const rulesPath = "/copse/rules";
 const lockoutMsMax = 5_000;
 
 export async function getRules(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const rules = await copse.get(rulesPath).catch((error: unknown) => {
       if (isCopseError(error, "NO_NODE")) return null;
       throw error;
@@ -111,7 +113,7 @@ interface Case {
 /** Exit code 1 if a case differs. */
 export async function checkRules(file: string, shared: SharedFlags): Promise<void> {
   const cases = casesOf(await inputTextOf(file), file);
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const wrong: (Case & { readonly because: string })[] = [];
     for (const one of cases) {
       const { allowed, because } = await copse.explain(one.path, one.perm, {
@@ -136,7 +138,7 @@ export async function explain(
   flags: { readonly as?: readonly string[] },
   shared: SharedFlags,
 ): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const explanation = await copse.explain(
       path,
       perm as Permission,

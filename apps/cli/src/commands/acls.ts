@@ -3,6 +3,7 @@
 import type { AclItem, Permission, Scheme } from "@copse/client";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { UsageError } from "../exit-code.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { textOfAclItem } from "../terminal/acl-text.ts";
 import { print, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
@@ -17,7 +18,7 @@ const letters: Readonly<Record<string, string>> = {
 };
 
 export async function getAcl(path: string, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (client) => {
+  await withCurrentReader(shared, async (client) => {
     const { acl, default: handedOn } = await client.getAcl(path);
     if (shared.output === "json")
       return print(

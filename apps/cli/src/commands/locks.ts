@@ -4,13 +4,14 @@ import { leasesAwaitedBy } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError, type ShownQueue } from "@copse/client";
 import { inBatches } from "@copse/client/internal";
 import { joinPath, standingOf } from "@copse/client/path";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 import { breakReservation } from "./reservations.ts";
 
 const dataCharactersMax = 60;
 
 export async function listLocks(path: string, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const below = path === "/" ? "/" : `${path}/`;
     const all = await queuesOf(copse);
     const queues = await withData(

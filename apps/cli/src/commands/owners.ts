@@ -1,4 +1,5 @@
 /** owners and cron: who runs which keys, and which runs are due. Their znodes are untrusted. */
+
 import { CopseError, type LiveZnode } from "@copse/client";
 import { nameOf, parentOf } from "@copse/client/path";
 import { readSubtree } from "@copse/client/subtree";
@@ -9,12 +10,13 @@ import {
   lastRunOf,
   workerDescriptionIn,
 } from "@copse/protocol/layouts";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
+import { note, print, printTable, type SharedFlags } from "../terminal/terminal.ts";
 
 const namedKeysMax = 10;
 
 export async function showOwners(path: string, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const znodes = await readSubtree(copse, path);
     const folder = childrenIn(znodes);
     const group = znodes.find((znode) => znode.path === `${path}/workers`);
@@ -66,7 +68,7 @@ export async function showOwners(path: string, shared: SharedFlags): Promise<voi
 }
 
 export async function showSchedules(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const { schedules: paths, overdue = [], more } = await copse.calls.read({ op: "work" }, {});
     const ops = paths.map((path) => ({ op: "get", path }) as const);
     const schedules = (ops.length === 0 ? [] : await copse.read(ops)).flatMap((znode, at) => {

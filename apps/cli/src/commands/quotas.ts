@@ -1,6 +1,8 @@
 /** quota: limits for subtrees. */
+
 import { isCopseError } from "@copse/client";
 import { UsageError } from "../exit-code.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface QuotaFlags {
@@ -18,7 +20,7 @@ function quotaPath(path: string): string {
 }
 
 export async function listQuotas(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (client) => {
+  await withCurrentReader(shared, async (client) => {
     const quotas = await client.quotas();
     if (shared.output === "json") return print(JSON.stringify(quotas));
     if (quotas.length === 0)

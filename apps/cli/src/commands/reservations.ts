@@ -7,18 +7,13 @@ import {
   spanOf,
 } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError } from "@copse/client";
-import {
-  print,
-  printTable,
-  type SharedFlags,
-  shellWord,
-  withClient,
-} from "../terminal/terminal.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
+import { print, printTable, type SharedFlags, shellWord } from "../terminal/terminal.ts";
 
 const ownerCharactersMax = 60;
 
 export async function listReservations(path: string, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const rows = await reservationsAt(copse, [path]);
     for await (const page of reservationPages(copse, path)) rows.push(...page);
     if (shared.output === "json") return print(JSON.stringify(rows));

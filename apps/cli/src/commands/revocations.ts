@@ -4,9 +4,11 @@
  * The hub revokes any name, because a token may never have been used. So a typo would succeed and
  * end nothing, and the command fails after it has revoked a name that the hub has not seen.
  */
+
 import { type Copse, isCopseError } from "@copse/client";
 import { history } from "@copse/client/history";
 import { UsageError } from "../exit-code.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { ownIssuer } from "../setup/roles.ts";
 import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
@@ -138,7 +140,7 @@ async function tokenNamed(copse: Copse, name: string, known: ReadonlySet<string>
 }
 
 export async function listRevoked(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const list = await copse.revoked();
     if (shared.output === "json") return print(JSON.stringify(list));
     if (list.length === 0) return print("nothing is revoked");

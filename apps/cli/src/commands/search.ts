@@ -1,9 +1,11 @@
 /** search: the values that contain a text, printed as they are found. */
+
 import { countOf, searchValues } from "@copse/analysis/diagnosis";
-import { note, printAll, type SharedFlags, withClient } from "../terminal/terminal.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
+import { note, printAll, type SharedFlags } from "../terminal/terminal.ts";
 
 export async function search(wanted: string, top: string, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     let [found, searched] = [0, 0];
     for await (const { matches, looked } of searchValues(copse, top, wanted)) {
       found += matches.length;

@@ -1,9 +1,11 @@
 /** services: the instances that callers see, and an operator's way to take one out of traffic. */
+
 import { type Copse, CopseError, type LiveZnode } from "@copse/client";
 import { inBatches } from "@copse/client/internal";
 import { nameOf } from "@copse/client/path";
 import { listService, type ServiceListing, setDrained } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { pathOf } from "../settings/flags.ts";
 import {
   note,
@@ -32,7 +34,7 @@ export function servicePathOf(name: string): string {
 }
 
 export async function showServices(name: string | undefined, shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const names = name === undefined ? await serviceNames(copse) : [name];
     // Only admins may see the names of clients.
     const { sessions = [] } = await copse.sessions().catch(() => ({ sessions: undefined }));

@@ -1,9 +1,11 @@
 /** session list and session kill. */
+
 import type { ShownReader, ShownSession } from "@copse/client";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export async function listSessions(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const sessions: (ShownSession | ShownReader)[] = [];
     const missing = new Set<string>();
     for (let after: string | undefined, more = true; more; after = sessions.at(-1)?.id) {

@@ -13,6 +13,7 @@ import {
   withdraw,
 } from "@copse/client/subscribers";
 import { exitCode, UsageError } from "../exit-code.ts";
+import { withCurrentReader } from "../reading/current-reads.ts";
 import { note, print, printTable, type SharedFlags, withClient } from "../terminal/terminal.ts";
 
 export interface SubscribersFlags {
@@ -114,7 +115,7 @@ function troubleOf(group: Pick<ShownCanary, "rejected" | "failed" | "lost">): st
 }
 
 export async function listRollouts(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withCurrentReader(shared, async (copse) => {
     const running = await rollouts(copse);
     const refusal = await refusalOfOthers(copse, running);
     if (refusal !== null && running.length === 0) throw refusal;

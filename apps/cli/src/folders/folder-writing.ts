@@ -2,13 +2,15 @@
  * Writes a subtree into a folder. Files that exist keep their name and format, and stay as they are
  * if they have the value. All names are checked before the first file is written.
  */
+
 import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { nameOf } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { HeldError, UsageError } from "../exit-code.ts";
+import { bytesOf } from "../files/text-files.ts";
 import { replaceFile } from "../files/whole-files.ts";
-import { bytesIn, contentFor, type FileData, isSameValue, usualEndingOf } from "./file-values.ts";
+import { contentFor, type FileData, isSameValue, usualEndingOf } from "./file-values.ts";
 import {
   type FolderListing,
   fileNameOf,
@@ -52,7 +54,7 @@ export async function writeFolder(
     : { files: new Map(), folders: new Map(), schemas: new Map(), skipped: [], formerPaths: [] };
   refuseSharedFiles(listing, znodes);
   const { removed, folders, written, links, remarks } = planOf(top, listing, znodes);
-  const relinked = [...links].filter(([file, bytes]) => !bytesIn(file).equals(bytes));
+  const relinked = [...links].filter(([file, bytes]) => !bytesOf(file).equals(bytes));
   const edited = [...removed, ...written.keys(), ...relinked.map(([file]) => file)].filter(
     (file) => basename(file) !== placeholder && isUncommitted(file),
   );
@@ -65,7 +67,7 @@ export async function writeFolder(
   for (const [file, bytes] of written) await replaceFile(file, bytes);
   // The target of a link may be the file of another znode, or outside the folder.
   for (const [file, bytes] of links) {
-    if (existsSync(file) && bytesIn(file).equals(bytes)) continue;
+    if (existsSync(file) && bytesOf(file).equals(bytes)) continue;
     rmSync(file);
     await replaceFile(file, bytes);
     remarks.push(`a file replaces the link ${file}`);
@@ -155,7 +157,7 @@ function planOf(top: string, listing: FolderListing, znodes: readonly CarriedZno
 
 /** Returns false if the file's format can't hold the value. */
 function update(plan: FolderPlan, place: ValueFile, data: FileData): boolean {
-  const former = bytesIn(place.file);
+  const former = bytesOf(place.file);
   const hasHandwork = /(^|\s)(#|&\S)/.test(former.toString());
   const bytes = contentFor(data, place, former, !hasHandwork);
   if (bytes === null && contentFor(data, place, former) !== null)

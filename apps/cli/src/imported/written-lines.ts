@@ -22,18 +22,22 @@ export function readLines(
   conflict: Conflict,
   hasAcls = true,
 ): NumberedText {
-  const all = text.split(/\r\n?|\n/);
   try {
-    const parsed = parseImport(all, isUnchecked, conflict, hasAcls);
+    const parsed = parseImport(linesIn(text), isUnchecked, conflict, hasAcls);
     for (const text of parsed.warnings) note(text.startsWith("line") ? `warning: ${text}` : text);
     return parsed;
   } catch (error) {
     const { message } = error as Error;
-    throw new UsageError(message + adviceFor(message, all, isUnchecked));
+    throw new UsageError(message + adviceFor(message, linesIn(text), isUnchecked));
   }
 }
 
-function adviceFor(message: string, lines: readonly string[], isUnchecked: boolean): string {
+/** One at a time, so that a wrong file is refused at its first line. */
+function* linesIn(text: string): Generator<string> {
+  for (const [, line] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) yield line!;
+}
+
+function adviceFor(message: string, lines: Iterable<string>, isUnchecked: boolean): string {
   const isCut = message.endsWith("line is missing");
   if (/checksum differs|after the end/.test(message) || (isCut && isUnchecked))
     return '. If you have edited it, remove its first and last line, {"copse":…} and {"end":…}, and pass --unchecked. Otherwise it is damaged, so export it again';

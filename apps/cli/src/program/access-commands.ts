@@ -15,7 +15,7 @@ import { listRevoked, type RevokeFlags, revoke } from "../commands/revocations.t
 import { collect, integer } from "../settings/flags.ts";
 import { rulesOf } from "../setup/roles.ts";
 import { printLines } from "../terminal/terminal.ts";
-import { type FlagSource, whyOption } from "./common-options.ts";
+import { type FlagSource, staleOption, whyOption } from "./common-options.ts";
 
 export function addAccessCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Who may do what:");
@@ -31,12 +31,14 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
       'for another caller, such as "token acme:ada" (admins); may be repeated',
       collect,
     )
+    .addOption(staleOption())
     .action((perm: string, path: string, flags: { as?: readonly string[] }) =>
       explainAccess(perm, path, flags, shared()),
     );
   program
     .command("getacl <path>")
     .description("print a znode's ACL and the default ACL of its children")
+    .addOption(staleOption())
     .action((path: string) => getAcl(path, shared()));
   program
     .command("setacl <path> [items...]")
@@ -75,6 +77,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
   rules
     .command("get")
     .description("print the rules")
+    .addOption(staleOption())
     .action(() => getRules(shared()));
   rules
     .command("set <file>")
@@ -94,6 +97,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .description(
       "compare the hub with a file of cases: [{identity, perm, path, expected}]; exit code 1 if one differs",
     )
+    .addOption(staleOption())
     .action((file: string) => checkRules(file, shared()));
   rules
     .command("first")
@@ -116,5 +120,6 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
   program
     .command("revoked")
     .description("list the revocations in force (admins)")
+    .addOption(staleOption())
     .action(() => listRevoked(shared()));
 }

@@ -1,7 +1,7 @@
 /** Commands for the history. */
 import type { Command } from "commander";
 import { integer } from "../settings/flags.ts";
-import { type FlagSource, whyOption } from "./common-options.ts";
+import { type FlagSource, staleOption, whyOption } from "./common-options.ts";
 
 const commands = (): Promise<typeof import("../commands/history.ts")> =>
   import("../commands/history.ts");
@@ -25,6 +25,7 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
       integer,
     )
     .addOption(whyOption())
+    .addOption(staleOption())
     .action(async (words: string[], flags) =>
       (await commands()).showHistory(words, flags, shared()),
     );
@@ -34,6 +35,7 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     .option("--tree", "include all descendants")
     .option("--from <when>", "a zxid, a time, 10m (ago), or v3")
     .option("--to <when>", "same forms as --from (default: now)")
+    .addOption(staleOption())
     .action(async (path: string, flags) => (await commands()).diff(path, flags, shared()));
   program
     .command("undo <zxid> [path]")

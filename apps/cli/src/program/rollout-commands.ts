@@ -3,7 +3,7 @@
 import { type Command, InvalidArgumentError } from "commander";
 import { listRollouts, showSubscribers, withdrawRollout } from "../commands/subscribers.ts";
 import { duration, durationWithUnit, integer } from "../settings/flags.ts";
-import { type FlagSource, whyOption } from "./common-options.ts";
+import { type FlagSource, staleOption, whyOption } from "./common-options.ts";
 
 export function addRolloutCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Who has a value:");
@@ -20,6 +20,7 @@ export function addRolloutCommands(program: Command, shared: FlagSource): void {
   program
     .command("rollouts")
     .description("list the running rollouts; start a rollout with set --rollout or apply --rollout")
+    .addOption(staleOption())
     .action(() => listRollouts(shared()));
   program
     .command("withdraw <path>")

@@ -1,7 +1,7 @@
 /** Commands for service discovery, and for programs that have no client. */
 import { type Command, Option } from "commander";
 import { duration, integer } from "../settings/flags.ts";
-import { type FlagSource, whyOption } from "./common-options.ts";
+import { type FlagSource, staleOption, whyOption } from "./common-options.ts";
 import { programArgument } from "./wrapped-program.ts";
 
 /** These commands load on demand, so that all others start without the code of discovery. */
@@ -13,6 +13,7 @@ export function addServiceCommands(program: Command, shared: FlagSource): void {
   const services = program
     .command("services [name]")
     .description("list the services and their instances. NAME may be a path outside /services")
+    .addOption(staleOption())
     .action(async (name: string | undefined) => (await listing()).showServices(name, shared()));
   services
     .command("drain <name> <url>")
@@ -62,7 +63,10 @@ export function addServiceCommands(program: Command, shared: FlagSource): void {
   program
     .command("follow <path>")
     .description("keep a znode's value, or a service's addresses, in a file")
-    .requiredOption("--file <file>", "the file to replace at each change")
+    .requiredOption(
+      "--file <file>",
+      "the file to replace at each change; it keeps its mode, and a new file with a value is private",
+    )
     .addOption(
       new Option(
         "--format <format>",

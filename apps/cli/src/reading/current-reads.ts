@@ -2,21 +2,18 @@
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { type SharedFlags, withClient } from "../terminal/terminal.ts";
 
-export interface StaleFlag {
-  readonly stale?: boolean;
-}
-
 /**
- * Runs `work` with a client whose reads reflect all writes before this call.
+ * Runs `work` with a client whose reads reflect all writes before this call. Every command that
+ * prints stored state uses it, and has `--stale`. Those that diagnose the members don't.
  * @throws CopseError UNAVAILABLE
  */
 export function withCurrentReader(
   shared: SharedFlags,
-  { stale = false }: StaleFlag,
   work: (copse: Copse) => Promise<void>,
 ): Promise<void> {
   return withClient(shared, { readOnly: true }, async (copse) => {
-    if (!stale) await copse.sync({ timeoutMs: shared.waitMs }).catch(adviseStale);
+    if (shared.acceptsStale !== true)
+      await copse.sync({ timeoutMs: shared.waitMs }).catch(adviseStale);
     await work(copse);
   });
 }

@@ -1,6 +1,6 @@
 /** The file of `--config`. An ignored setting would do harm, so all faults are errors. */
 
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { type GivenSettings, ownershipAdvice, repeatedKeys } from "@copse/server";
 import { distance } from "fastest-levenshtein";
@@ -13,7 +13,7 @@ import {
   printParseErrorCode,
 } from "jsonc-parser";
 import { UsageError } from "../exit-code.ts";
-import { decodeFile } from "../files/text-files.ts";
+import { checkNesting, decodeFile, readLimited } from "../files/text-files.ts";
 import { settingOf, settings } from "./settings.ts";
 
 const remarks = ["$schema", "$comment"];
@@ -68,6 +68,7 @@ interface ConfigText {
 
 function parseConfigFile(file: string): ConfigText {
   const text = decodeFile(bytesOf(file), file);
+  checkNesting(text, file);
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [first] = errors;
@@ -84,11 +85,12 @@ function parseConfigFile(file: string): ConfigText {
 
 function bytesOf(file: string): Buffer {
   try {
-    const bytes = piped.get(file) ?? readFileSync(file);
+    const bytes = piped.get(file) ?? readLimited(file);
     if (!statSync(file).isFile()) piped.set(file, bytes);
     return bytes;
   } catch (thrown) {
     const error = thrown as NodeJS.ErrnoException;
+    if (error.code === undefined) throw new UsageError(`${file} ${error.message}`);
     if (error.code === "EISDIR")
       throw new UsageError(`${file} is a folder: pass a file, such as ${join(file, "copse.json")}`);
     const isVisible = existsSync(file);

@@ -3,7 +3,7 @@
  * every line is made `printable`. Only `get` and `export` write exact data.
  */
 
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { hostname } from "node:os";
 import {
   type ConnectOptions,
@@ -17,7 +17,7 @@ import {
 import { decodeText } from "@copse/client/subtree-text";
 import { refusalDetails, spareParameter } from "@copse/protocol/layouts";
 import { exitCode, UsageError } from "../exit-code.ts";
-import { whyUnread } from "../files/text-files.ts";
+import { readLimited, whyUnread } from "../files/text-files.ts";
 import { connectPatiently } from "./slow-names.ts";
 
 export interface SharedFlags {
@@ -42,6 +42,8 @@ export interface SharedFlags {
   /** How long to wait for a hub after the connection was lost. No limit if undefined. */
   readonly reconnectMs?: number | undefined;
   readonly why?: string | undefined;
+  /** True with `--stale`. */
+  readonly acceptsStale?: boolean;
 }
 
 /** The name of the command's client, which operators and the history show. */
@@ -345,7 +347,7 @@ const pipedTokens = new Map<string, string>();
 
 export function tokenIn(file: string): string {
   try {
-    const token = decodeText(readFileSync(file)).trim();
+    const token = decodeText(readLimited(file)).trim();
     if (token !== "" && statSync(file).isFIFO()) pipedTokens.set(file, token);
     return token || (pipedTokens.get(file) ?? "");
   } catch (error) {

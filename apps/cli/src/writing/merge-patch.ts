@@ -5,8 +5,10 @@
  * - What the patch doesn't name keeps its text, and so do the numbers and strings of the patch.
  * - Keys are only compared, and never become properties, so `__proto__` is an ordinary key.
  */
+
 import { formatJson, jsonFaultAt, placeIn } from "@copse/client/subtree-text";
 import { type Node, parseTree } from "jsonc-parser";
+import { tooDeepAt } from "../files/text-files.ts";
 
 /** The parser and the merge are recursive. */
 export const nestingMax = 1_000;
@@ -29,9 +31,10 @@ interface ObjectMember {
 export function objectIn(text: string): JsonObjectText | string {
   if (text.trim() === "") return "is empty, not a JSON object";
   if (text.startsWith("\ufeff")) return "is not JSON: it begins with a byte-order mark";
+  if (tooDeepAt(text, nestingMax) >= 0)
+    return `is nested deeper than the limit of ${nestingMax} levels`;
   const faultAt = jsonFaultAt(text);
   if (faultAt >= 0) return `is not JSON: ${placeIn(text, faultAt)}`;
-  if (isTooDeep(text)) return `is nested deeper than the limit of ${nestingMax} levels`;
   const root = parseTree(text)!;
   if (root.type === "object") return { text, root };
   const kind = { array: "an array", null: "null" }[root.type as string] ?? `a ${root.type}`;
@@ -122,15 +125,6 @@ function repeatedKeyIn({ type, children = [] }: Node): Node | undefined {
     seen.add(key.value);
   }
   return undefined;
-}
-
-function isTooDeep(text: string): boolean {
-  let depth = 0;
-  for (const [mark] of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g)) {
-    if (mark === "]" || mark === "}") depth--;
-    else if ((mark === "[" || mark === "{") && ++depth > nestingMax) return true;
-  }
-  return false;
 }
 
 function textOf(text: string, node: Node): string {
