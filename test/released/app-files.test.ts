@@ -42,7 +42,9 @@ describe.each(releases().filter((commit) => existsSync(join(records, commit, nam
   },
 );
 
-it("the next record has a file cache", { tags: "ci" }, async () => {
+it("the next record has a file cache, and the values of a deploy", { tags: "ci" }, async () => {
   const { files } = await appSamplesOf(command);
   expect(Object.keys(files).filter((file) => file.startsWith("cache"))).toHaveLength(2);
+  const deployed = Object.keys(files).find((file) => /^hub.*applied\.json$/.test(file))!;
+  expect(JSON.parse(atob(files[deployed]!)).values).toEqual([["title", btoa("from the file")]]);
 });

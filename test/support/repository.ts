@@ -26,6 +26,13 @@ export class Repository {
     }
   }
 
+  /** A new clone of `main`, as a job gets it: without the commits that were replaced. */
+  clone(...flags: string[]): string {
+    const top = temporaryFolder("clone");
+    this.git("clone", "-q", "--single-branch", "-b", "main", ...flags, `file://${this.top}`, top);
+    return top;
+  }
+
   commit(files: Readonly<Record<string, string>>, subject = "Change a value"): void {
     this.write(files);
     this.git("add", "-A");

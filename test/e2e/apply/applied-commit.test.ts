@@ -2,6 +2,7 @@
 // @module-tag ci
 
 import {
+  cpSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -15,9 +16,10 @@ import { type Copse, connect } from "@copse/client";
 import { startHub } from "@copse/hub";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
-import { command, copse, freePort, killAll, Process, root } from "../../support/processes.ts";
+import { copse, freePort, killAll, root } from "../../support/processes.ts";
 import { Repository } from "../../support/repository.ts";
 import { copseOffline, startWritten, tokenFrom } from "../../support/written-hub.ts";
+import { killedRollout } from "./killed-rollout.ts";
 
 let url: string;
 let admin: Copse;
@@ -119,11 +121,7 @@ it("keeps a hotfix that takes back an editor's apply, which stores no commit", a
 it("doesn't count a commit whose apply was killed before its values", async () => {
   const { repository, to, apply } = await deployed({ "a.txt": "1" });
   repository.commit({ "a.txt": "2" });
-  const words = ["apply", repository.folder, "--to", to, "--rollout", "--min", "0"];
-  const env = { ...process.env, COPSE_URL: url, COPSE_TOKEN: tokens.deployer };
-  const killed = new Process(process.execPath, [command, ...words], { env });
-  await killed.printed(/1 %/);
-  await killed.kill9();
+  await killedRollout(url, tokens.deployer, repository.folder, to);
   expect(await apply()).toMatchObject({ code: 0, out: `changed ${to}/a\n` });
 });
 
@@ -148,19 +146,6 @@ it("remembers the commit of each subtree that parallel jobs apply", async () => 
   expect((await Promise.all(jobs)).map(({ code }) => code)).toEqual([0, 0, 0, 0]);
   const { schema } = JSON.parse((await dataAt("/copse/history/config"))!);
   expect(tops.filter((top) => !(`${top}/.copse-apply` in schema))).toEqual([]);
-});
-
-it("finds the base of each folder that is applied to one subtree", async () => {
-  const { repository, to, apply } = await deployed({ "a.txt": "1", "../live/b.txt": "1" });
-  const both = async () => [
-    (await as("deployer", "apply", join(repository.top, "live"), "--to", to)).code,
-    (await apply()).code,
-  ];
-  await both();
-  repository.commit({ "a.txt": "2", "../live/b.txt": "2" });
-  expect(await both()).toEqual([0, 0]);
-  await admin.set(`${to}/b`, "hotfix");
-  expect(await both()).toEqual([4, 0]);
 });
 
 it("applies values and schemas to a top whose commit the caller may not store", async () => {
@@ -217,6 +202,205 @@ it("startHub with a config applies no file that git ignores", async () => {
   expect(exported).toMatchObject({ code: 0, out: expect.not.stringContaining("secret") });
 });
 
+describe("a subtree with a stored commit", () => {
+  const owned = { code: 4, err: expect.stringMatching(/belongs to the folder config\/.*--force/) };
+  const applyFrom = (folder: string, to: string, ...flags: string[]) =>
+    as("deployer", "apply", folder, "--to", to, ...flags);
+  function copyOf(folder: string): string {
+    const copy = temporaryFolder("copy");
+    cpSync(folder, copy, { recursive: true });
+    return copy;
+  }
+
+  it("refuses a second folder, until --force gives the subtree to it", async () => {
+    const { repository, to, apply } = await deployed({ "a.txt": "1", "../live/a.txt": "2" });
+    const live = join(repository.top, "live");
+    expect(await applyFrom(live, to)).toMatchObject(owned);
+    expect(await applyFrom(live, to, "--force")).toMatchObject({ out: `changed ${to}/a\n` });
+    expect((await apply()).err).toContain("belongs to the folder live/");
+  });
+
+  it("refuses a copy outside git, until --force leaves it without an owner", async () => {
+    const { repository, to, apply } = await deployed({ "a.txt": "1" });
+    const copy = copyOf(repository.folder);
+    repository.commit({ "a.txt": "2" });
+    await apply();
+    expect(await applyFrom(copy, to)).toMatchObject(owned);
+    await applyFrom(copy, to, "--force");
+    expect(await dataAt(`${to}/a`)).toBe("1");
+    expect((await applyFrom(copy, to)).code).toBe(0);
+  });
+
+  it("keeps a hotfix from a new owner", async () => {
+    const { repository, to } = await deployed({ "a.txt": "1", "../live/a.txt": "2" });
+    await admin.set(`${to}/a`, "hotfix");
+    for (const folder of [join(repository.top, "live"), copyOf(repository.folder)])
+      expect((await applyFrom(folder, to, "--force")).err).toContain("hub hotfix");
+    expect(await dataAt(`${to}/a`)).toBe("hotfix");
+  });
+
+  it("refuses a nested --to with one of its znodes, from git or from a copy", async () => {
+    const { repository, to } = await deployed({ "team/a.txt": "1" });
+    const team = join(repository.folder, "team");
+    for (const folder of [team, copyOf(team)])
+      expect(await applyFrom(folder, `${to}/team`)).toMatchObject(owned);
+  });
+
+  it("shares a nested folder with another repository, but no znode", async () => {
+    const { repository, to, apply } = await deployed({ "team/a.txt": "1" });
+    const inner = new Repository({ "b.txt": "1" });
+    expect((await applyFrom(inner.folder, `${to}/team`)).code).toBe(0);
+    expect((await apply()).code).toBe(0);
+    expect(await apply("--prune")).toMatchObject(owned);
+    repository.commit({ "team/b.txt": "2" });
+    expect(await apply()).toMatchObject(owned);
+  });
+
+  it("gives a nested znode to the folder that has taken it with --force", async () => {
+    const { to, apply } = await deployed({ "team/a.txt": "1" });
+    const inner = new Repository({ "a.txt": "2" });
+    await applyFrom(inner.folder, `${to}/team`, "--force");
+    inner.commit({ "a.txt": "3" });
+    expect((await applyFrom(inner.folder, `${to}/team`)).out).toBe(`changed ${to}/team/a\n`);
+    expect(await apply()).toMatchObject(owned);
+  });
+});
+
+describe("a znode whose file was removed some commits ago", () => {
+  async function leftOver() {
+    const made = await deployed({ "a.txt": "1", "b.txt": "1" });
+    rmSync(join(made.repository.folder, "a.txt"));
+    for (const b of ["2", "3"]) {
+      made.repository.commit({ "b.txt": b });
+      await made.apply();
+    }
+    return made;
+  }
+
+  it("is no drift if the file returns, even for a reader", async () => {
+    const { repository, to, apply } = await leftOver();
+    repository.commit({ "a.txt": "2" });
+    expect((await as("reader", "apply", repository.folder, "--to", to, "--dry-run")).code).toBe(0);
+    expect((await apply()).out).toBe(`changed ${to}/a\n`);
+  });
+
+  it("is pruned, but not after it was created again by hand", async () => {
+    const { to, apply } = await leftOver();
+    expect((await apply("--prune")).out).toBe(`deleted ${to}/a\n`);
+    await admin.create(`${to}/a`, "1");
+    expect((await apply("--prune")).code).toBe(4);
+  });
+
+  it("keeps a hotfix", async () => {
+    const { repository, to, apply } = await leftOver();
+    await admin.set(`${to}/a`, "hotfix");
+    repository.commit({ "a.txt": "2" });
+    expect((await apply()).err).toContain("applied 1, file 2, hub hotfix");
+  });
+});
+
+describe("a commit that doesn't descend from the applied commit", () => {
+  const applyIn = (clone: string, to: string, ...flags: string[]) =>
+    as("deployer", "apply", join(clone, "config"), "--to", to, ...flags);
+
+  it("is stored if it has the same files, also in a clone without the applied commit", async () => {
+    const { repository, to } = await deployed({ "a.txt": "1" });
+    repository.git("commit", "--amend", "-m", "Squashed");
+    expect((await applyIn(repository.clone(), to)).code).toBe(0);
+    repository.commit({ "a.txt": "2" });
+    expect((await applyIn(repository.clone(), to)).out).toBe(`changed ${to}/a\n`);
+  });
+
+  it("doesn't move the base back if it is an ancestor with the same files", async () => {
+    const { repository, apply } = await deployed({ "a.txt": "1" });
+    for (const a of ["2", "1"]) repository.commit({ "a.txt": a });
+    await apply();
+    repository.git("checkout", "main~2");
+    expect((await apply()).code).toBe(0);
+    repository.git("checkout", "main~");
+    expect((await apply()).err).toContain("doesn't descend");
+  });
+
+  it("is outdated if only the target of a link has changed", async () => {
+    const { repository, apply } = await deployed({ "../shared.txt": "1", "own.txt": "1" });
+    symlinkSync("../shared.txt", join(repository.folder, "a.txt"));
+    for (const text of ["1", "2"]) repository.commit({ "../shared.txt": text });
+    await apply();
+    repository.git("checkout", "main~");
+    expect((await apply()).err).toContain("doesn't descend");
+  });
+
+  it("needs --force, which still protects a hotfix", async () => {
+    const { repository, to, apply } = await deployed({ "a.txt": "1", "b.txt": "1" });
+    await admin.set(`${to}/b`, "hotfix");
+    repository.write({ "a.txt": "2" });
+    repository.git("commit", "-a", "--amend", "-m", "Rewritten");
+    expect(await apply()).toMatchObject({ code: 4, err: expect.stringContaining("pass --force") });
+    expect(await apply("--force")).toMatchObject({
+      code: 4,
+      err: expect.stringContaining("hub hotfix"),
+    });
+    expect((await apply("--force", "--on-drift", "keep")).out).toBe(`changed ${to}/a\n`);
+  });
+});
+
+it("doesn't take a hotfix for the write of a killed rollout", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1", "b.txt": "1" });
+  repository.commit({ "a.txt": "2", "b.txt": "2" });
+  await killedRollout(url, tokens.deployer, repository.folder, to);
+  await admin.set(`${to}/a`, "2");
+  expect(await apply()).toMatchObject({ code: 0, out: `changed ${to}/b\n` });
+});
+
+it("counts a commit whose apply died between its values and its confirmation", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1" });
+  repository.commit({ "a.txt": "2" });
+  await killedRollout(url, tokens.deployer, repository.folder, to);
+  // The same txn as that of the killed job, and no record.
+  await as("editor", "apply", repository.folder, "--to", to);
+  repository.commit({ "a.txt": "3" });
+  expect(await apply()).toMatchObject({ code: 0, out: `changed ${to}/a\n` });
+});
+
+it("continues from a record of 0.17, which has other folders and no final newlines", async () => {
+  const [repository, to] = [new Repository({ "hosts.list": "a\nb\n" }), "/config/upgraded"];
+  const commit = repository.git("rev-parse", "HEAD");
+  await admin.create(`${to}/hosts.list`, "a\nb", { parents: true });
+  const others = [{ commit, folder: "live/" }];
+  const record = {
+    commit,
+    folder: "config/",
+    zxid: admin.zxid,
+    others,
+    witness: to,
+    stamp: "missing",
+    previous: null,
+  };
+  await admin.create(
+    `/copse/history${to}`,
+    JSON.stringify({ schema: { ".copse-apply": { const: record } } }),
+  );
+  const apply = () => as("deployer", "apply", repository.folder, "--to", to);
+  expect(await apply()).toMatchObject({ code: 0, out: `changed ${to}/hosts.list\n` });
+  await admin.set(`${to}/hosts.list`, "a\nb");
+  expect((await apply()).code).toBe(4);
+});
+
+it("accepts a hotfix that was copied into a file with a final newline", async () => {
+  const { repository, to, apply } = await deployed({ "hosts.list": "a\n" });
+  await admin.set(`${to}/hosts.list`, "b");
+  repository.commit({ "hosts.list": "b\n" });
+  expect((await apply()).code).toBe(0);
+});
+
+it("advises a dry run without a stored commit to apply main, and not to export", async () => {
+  const [repository, to] = [new Repository({ "a.txt": "2" }), "/config/unknown"];
+  await admin.create(`${to}/a`, "1", { parents: true });
+  const { err } = await as("reader", "apply", repository.folder, "--to", to, "--dry-run");
+  expect(err).toContain("Apply your main branch once");
+  expect(err).not.toContain("export");
+});
+
 describe("a flag that was switched off in the inspector", () => {
   const share = (percent: number) => `{"cart":{"share":${percent},"on":true,"off":false}}`;
   const off = (percent: number) => ({
@@ -250,8 +434,8 @@ it("never applies a file that git ignores, unless it ignores the whole folder", 
   const secrets = { ".env": "KEY=secret", "db.local.yaml": "key: secret" };
   const { repository, to } = await deployed({ ...files, ...secrets });
   expect([await dataAt(to), await dataAt(`${to}/db.local`)]).toEqual([null, undefined]);
-  await as("deployer", "apply", join(repository.top, "dist"), "--to", to);
-  expect(await dataAt(`${to}/b`)).toBe("2");
+  await as("deployer", "apply", join(repository.top, "dist"), "--to", `${to}/built`);
+  expect(await dataAt(`${to}/built/b`)).toBe("2");
 });
 
 describe("never applies a file that git ignores", () => {
@@ -315,6 +499,7 @@ it("runs the guide's workflow", async () => {
     ([, line]) => line!,
   );
   const repository = new Repository({ "shop.yaml": "banner: Winter\nlimit: 1\n" });
+  expect(guide.match(/setup-node@.*\n.*node-version: 26/g)).toHaveLength(2);
   const job = (role: Role, line: string) =>
     as(role, ...line.split(" ").map((word) => (word === "config" ? repository.folder : word)));
   const codes = async () => [

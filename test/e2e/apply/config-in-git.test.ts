@@ -2,7 +2,7 @@
 // @module-tag ci
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { history } from "@copse/client/history";
@@ -258,51 +258,41 @@ describe.concurrent("drift", () => {
     );
   });
 
-  it("outside git, export --dir refuses to overwrite an edit, but replaces an earlier export", async () => {
-    await ada.create("/copse/history/loose", "{}", { parents: true });
-    const [folder, copy] = [folderOf({ "title.txt": "first" }), temporaryFolder("copy")];
-    const exportTo = async (to: string) => [
-      (await run("export", "/loose", "--dir", to)).code,
-      readFileSync(join(to, "title.txt"), "utf8"),
-    ];
-    const date = (to: string, ms: number) => utimesSync(join(to, "title.txt"), 0, new Date(ms));
-    await run("apply", folder, "--to", "/loose");
-    expect(await exportTo(copy)).toEqual([0, "first\n"]);
-    date(copy, Date.now() - 60_000);
-    date(write(folder, { "title.txt": "second" }), Date.now() + 60_000);
-    expect(await exportTo(folder)).toEqual([4, "second"]);
-    await run("apply", folder, "--to", "/loose");
-    await ada.set("/loose/title", "by hand");
-    expect(await exportTo(folder)).toEqual([0, "by hand\n"]);
-    expect(await exportTo(copy)).toEqual([0, "by hand\n"]);
+  it.each([
+    ["an edit", '{"limit":2}'],
+    ["an edit that apply would refuse", '{"limit":2,}'],
+  ])("outside git, export --dir overwrites %s only with --force", async (name, text) => {
+    const top = `/loose-${name.length}`;
+    await ada.create(`${top}/web`, '{"limit":1}', { parents: true });
+    const folder = folderOf({ "web.json": text });
+    const inFile = () => readFileSync(join(folder, "web.json"), "utf8");
+    const err = expect.stringMatching(/web\.json .*--force/);
+    expect(await run("export", top, "--dir", folder)).toMatchObject({ code: 4, err });
+    expect(inFile()).toBe(text);
+    await run("export", top, "--dir", folder, "--force");
+    expect(inFile()).toBe('{"limit":1}\n');
   });
 
-  it("outside git, export --dir spares an edit that is older than a colleague's apply", async () => {
-    const folder = folderOf({ "title.txt": "first" });
-    await run("apply", folder, "--to", "/h/team");
-    write(folder, { "title.txt": "mine" });
-    await run("apply", folderOf({ "title.txt": "theirs" }), "--to", "/h/team");
-    expect((await run("export", "/h/team", "--dir", folder)).code).toBe(4);
-    expect(readFileSync(join(folder, "title.txt"), "utf8")).toBe("mine");
+  it("outside git, export --dir adds files beside those that match", async () => {
+    for (const name of ["a", "b"]) await ada.create(`/matching/${name}`, "1", { parents: true });
+    expect((await run("export", "/matching", "--dir", folderOf({ "a.txt": "1" }))).code).toBe(0);
   });
 
-  it("outside git, export --dir replaces its own files after each apply", async () => {
-    const copy = temporaryFolder("nightly");
-    for (const title of ["first", "second", "third"]) {
-      await run("apply", folderOf({ "title.txt": title }), "--to", "/h/nightly");
-      const { code, err } = await run("export", "/h/nightly", "--dir", copy);
-      expect([code, err]).toEqual([0, expect.not.stringContaining("warning")]);
-    }
-    expect(readFileSync(join(copy, "title.txt"), "utf8")).toBe("third\n");
-  });
-
-  it("outside git, export --dir spares an edit that apply would refuse", async () => {
-    const folder = folderOf({ "web.json": '{"limit":1}' });
-    await run("apply", folder, "--to", "/h/typo");
-    write(folder, { "web.json": '{"limit":2,}' });
-    expect((await run("export", "/h/typo", "--dir", folder)).code).toBe(4);
-    expect(readFileSync(join(folder, "web.json"), "utf8")).toBe('{"limit":2,}');
-  });
+  it.each(["acl", "default"] as const)(
+    "export --dir drops a znode's %s only with --no-acls",
+    async (kind) => {
+      const [top, folder] = [`/guarded-${kind}`, temporaryFolder("guarded")];
+      const acl = [{ perms: ["read", "admin"], scheme: "auth", id: "" }] as const;
+      await ada.create(`${top}/key`, "secret", { parents: true });
+      await ada.multi([{ op: "setAcl", path: `${top}/key`, [kind]: acl }]);
+      const words = ["--auth", "ada:pw", "export", top, "--dir", folder];
+      expect(await run(...words)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining("--no-acls"),
+      });
+      expect((await run(...words, "--no-acls")).code).toBe(0);
+    },
+  );
 });
 
 describe.concurrent("a schema", () => {

@@ -73,7 +73,7 @@ it("applies a folder as one txn, with the subject of the commit as the reason", 
     logo: "base64 AP8K",
     mail: '{"HOST":"mail.example","NAME":"a b"}',
     motd: "welcome",
-    "proxy.conf": "listen 80;",
+    "proxy.conf": "listen 80;\n",
     teams: '["ann"]',
     "teams/blue": "1",
     web: '{"theme":"dark","limits":[1,2]}',
@@ -87,7 +87,9 @@ it("keeps equal data, and deletes only with --prune", async () => {
   await client.set("/config/api", '{"port":80}');
   await client.create("/config/other", "x");
   const folder = folderOf({ "api.json": '{ "port": 80 }', "web.json": '{"theme":"light"}' });
-  expect((await run("apply", folder, "--to", "/config")).out).toBe("changed /config/web\n");
+  expect((await run("apply", folder, "--to", "/config", "--force")).out).toBe(
+    "changed /config/web\n",
+  );
   const again = await run("apply", folder, "--to", "/config");
   expect([again.out, again.err]).toEqual(["", `/config already matches ${folder}\n`]);
   const pruned = await run("apply", folder, "--to", "/config", "--prune", ...overwrite);
@@ -181,7 +183,7 @@ it("exports again into the same folder after values have become text, JSON, byte
   for (const value of values) {
     await client.set("/again/a", value);
     await client.set("/again", value);
-    const { code, err } = await run("export", "/again", "--dir", folder);
+    const { code, err } = await run("export", "/again", "--dir", folder, "--force");
     expect([value, code, err]).toEqual([value, 0, expect.stringMatching(/^exported 2 .*\n$/)]);
     const again = await run("apply", folder, "--to", "/again", "--prune");
     expect([value, again.code, again.out]).toEqual([value, 0, ""]);
@@ -281,12 +283,12 @@ it("keeps the formats and comments of the files that exist when it exports", asy
     web: '{"base":{"a":1},"live":{"a":1,"theme":"no","id":9007199254740993}}',
     several: '[{"a":1},{"b":3}]',
     mail: '{"HOST":"b #1","KEY":"x\\ny"}',
-    "proxy.conf": "listen 81;",
+    "proxy.conf": "listen 81;\n",
     teams: '["ann","bob"]',
     other: '{"A":1}',
   }))
     await client.set(`/formats/${name}`, data);
-  const { code, err } = await run("export", "/formats", "--dir", folder);
+  const { code, err } = await run("export", "/formats", "--dir", folder, "--force");
   expect([code, err]).toEqual([0, expect.stringMatching(/other\.json replaces .*other\.env/)]);
   const wanted = {
     "same.yaml": files["same.yaml"],
@@ -382,7 +384,7 @@ describe.concurrent("a folder", () => {
       ...{ KEY: "one\ntwo=2\nthree\nfour", A: "1", B: "x#y" },
     });
     await client.set("/env/app", (await client.get("/env/app")).data!.replace("warn", "info"));
-    await run("export", "/env", "--dir", folder);
+    await run("export", "/env", "--dir", folder, "--force");
     expect(readFileSync(join(folder, "app.env"), "utf8")).toMatch(
       /^Logging:Level=info\nhosts\[0\]=a\n/,
     );
@@ -438,9 +440,9 @@ it("exports through a link to a folder only while both znodes of a file agree", 
   symlinkSync("staging", join(folder, "prod"));
   for (const name of ["staging", "prod"])
     await client.create(`/twins/${name}/a`, "2", { parents: true });
-  expect((await run("export", "/twins", "--dir", folder)).code).toBe(0);
+  expect((await run("export", "/twins", "--dir", folder, "--force")).code).toBe(0);
   await client.set("/twins/prod/a", "3");
-  expect((await run("export", "/twins", "--dir", folder)).code).toBe(2);
+  expect((await run("export", "/twins", "--dir", folder, "--force")).code).toBe(2);
   expect(readFileSync(join(folder, "staging/a.txt"), "utf8")).toBe("2\n");
 });
 

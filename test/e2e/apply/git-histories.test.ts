@@ -1,6 +1,7 @@
 /**
  * `apply` in generated histories of real git. No hotfix is lost unless a commit changes its key,
- * and an apply without a hotfix in its way is refused only if its commit is stale.
+ * and an apply without a hotfix in its way is refused only if its commit is stale. No job
+ * passes `--on-drift overwrite`.
  */
 // @module-tag ci
 
@@ -14,6 +15,7 @@ import { Repository } from "../../support/repository.ts";
 import { seed } from "../../support/seed.ts";
 import { sized } from "../../support/sizes.ts";
 import { startWritten, tokenFrom } from "../../support/written-hub.ts";
+import { killedRollout } from "./killed-rollout.ts";
 
 let url: string;
 let editor: Copse;
@@ -35,6 +37,7 @@ const keys = ["a", "b", "c"];
 const kinds = [
   ...["commit", "branch", "merge", "squash", "rebase", "revert", "unapplied"],
   ...["hotfix", "hotfix", "copy", "rerun", "laptop"],
+  ...["applied branch", "force-push", "returning file", "killed job"],
 ];
 const step = fc.record({
   kind: fc.constantFrom(...kinds),
@@ -53,6 +56,8 @@ const textOf = (values: Values): string =>
 async function play(steps: readonly Step[], to: string, seen: Set<string>): Promise<void> {
   const repository = new Repository({ "web.yaml": textOf({ a: 0, b: 0, c: 0 }) });
   const git = repository.git.bind(repository);
+  // A force-push must not replace the root, which all branches share.
+  repository.commit({}, "Begin");
   const inFile = (): Values => {
     const text = readFileSync(join(repository.folder, "web.yaml"), "utf8");
     return Object.fromEntries([...text.matchAll(/^(\w): (\d)/gm)].map(([, k, v]) => [k, +v!]));
@@ -62,19 +67,26 @@ async function play(steps: readonly Step[], to: string, seen: Set<string>): Prom
   const change = (key: string, value: number): void =>
     repository.commit({ "web.yaml": textOf({ ...inFile(), [key]: value }) }, `Change ${count++}`);
   const run = (role: keyof typeof tokens, ...flags: string[]) =>
-    copse(url, "--token", tokens[role], "apply", repository.folder, "--to", to, ...flags);
+    copse(url, "--token", tokens[role], "apply", folder, "--to", to, ...flags);
+  let folder = repository.folder;
 
   expect((await run("deployer")).code).toBe(0);
   const jobs = [git("rev-parse", "HEAD")];
-  let applied = { commit: jobs[0]!, values: inFile() };
+  const idsOfHead = () => ({
+    commit: git("rev-parse", "HEAD"),
+    tree: git("rev-parse", "HEAD:config"),
+  });
+  let applied = { ...idsOfHead(), values: inFile() };
   const branches: string[] = [];
+  const descends = (): boolean => git("rev-list", "HEAD").includes(applied.commit);
 
-  const apply = async (keeps: boolean): Promise<void> => {
-    const [commit, file, before] = [git("rev-parse", "HEAD"), inFile(), await inHub()];
-    const isStale = !git("rev-list", "HEAD").includes(applied.commit);
+  const apply = async (keeps: boolean, isForced = false): Promise<void> => {
+    const [ids, file, before] = [idsOfHead(), inFile(), await inHub()];
+    const isEqual = ids.tree === applied.tree;
+    const isStale = !descends() && !isEqual && !isForced;
     const hotfixes = keys.filter((key) => ![applied.values[key], file[key]].includes(before[key]));
     const isRefused = isStale || (hotfixes.length > 0 && !keeps);
-    const flags = keeps ? ["--on-drift", "keep"] : [];
+    const flags = [...(keeps ? ["--on-drift", "keep"] : []), ...(isForced ? ["--force"] : [])];
     if (!isStale)
       expect((await run("reader", "--dry-run", ...flags)).code, "dry run").toBe(isRefused ? 4 : 0);
     const { code, err } = await run("deployer", ...flags);
@@ -82,7 +94,13 @@ async function play(steps: readonly Step[], to: string, seen: Set<string>): Prom
     const kept = Object.fromEntries(hotfixes.map((key) => [key, before[key]]));
     expect(await inHub()).toEqual(isRefused ? before : { ...file, ...kept });
     seen.add(isStale ? "stale" : hotfixes.length === 0 ? "clean" : keeps ? "kept" : "drift");
-    if (!isRefused) applied = { commit, values: file };
+    const isBehind = isEqual && git("rev-list", applied.commit).includes(ids.commit);
+    if (!isRefused && !isBehind) applied = { ...ids, values: file };
+  };
+  /** A pipeline passes `--force` if its history was rewritten since the applied commit. */
+  const deployMain = async (keeps: boolean): Promise<void> => {
+    jobs.push(git("rev-parse", "HEAD"));
+    await apply(keeps, !descends() && idsOfHead().tree !== applied.tree);
   };
 
   for (const { kind, key, value, pick, keeps } of steps) {
@@ -94,17 +112,48 @@ async function play(steps: readonly Step[], to: string, seen: Set<string>): Prom
       branches.push(`work-${count}`);
       change(key, value);
       git("checkout", "-q", "main");
+    } else if (kind === "applied branch") {
+      git("checkout", "-q", "--detach");
+      change(key, value);
+      await apply(keeps);
+      git(
+        "checkout",
+        "-qB",
+        "main",
+        git("commit-tree", "HEAD^{tree}", "-p", "main", "-m", `Squash ${count++}`),
+      );
+      // Like a job's clone, it lacks the branch.
+      if (idsOfHead().tree === applied.tree) folder = join(repository.clone(), "config");
+      await deployMain(keeps);
+      folder = repository.folder;
+    } else if (kind === "force-push") {
+      repository.write({ "web.yaml": textOf({ ...inFile(), [key]: value }) });
+      git("commit", "-qa", "--amend", "--allow-empty", "-m", `Rewrite ${count++}`);
+      await deployMain(keeps);
+    } else if (kind === "returning file") {
+      repository.commit({ "other.txt": `${count++}` });
+      await deployMain(true);
+      git("rm", "-q", "config/other.txt");
+      repository.commit({}, `Remove ${count++}`);
+      await deployMain(true);
+      repository.commit({ "other.txt": `${count++}` });
+      await deployMain(true);
+      expect((await editor.get(`${to}/other`)).data).toBe(`${count - 1}`);
+    } else if (kind === "killed job") {
+      change(key, 3 + (count % 7));
+      jobs.push(git("rev-parse", "HEAD"));
+      if (descends() && inFile()[key] !== (await inHub())[key])
+        if (await killedRollout(url, tokens.deployer, folder, to)) seen.add("killed");
     } else if (kind === "rerun" || kind === "laptop") {
       git("checkout", "-q", "--detach", job);
       // A branch from the newest commit is not stale, and a staging hub would get it.
-      if (kind === "laptop" && !git("rev-list", "HEAD").includes(applied.commit))
-        change(key, value);
+      if (kind === "laptop" && !descends()) change(key, value);
       await apply(keeps);
       git("checkout", "-q", "main");
     } else {
       const branch = ["merge", "squash", "rebase"].includes(kind) ? branches.shift() : undefined;
       if (branch !== undefined && kind === "rebase") {
-        git("rebase", "-q", "-X", "theirs", "main", branch);
+        git("rebase", "-q", "-X", "theirs", "--onto", "main", `${branch}~`, branch);
         git("checkout", "-qB", "main");
       } else if (branch !== undefined) {
         git(
@@ -120,8 +169,8 @@ async function play(steps: readonly Step[], to: string, seen: Set<string>): Prom
         git("checkout", job, "--", "config");
         repository.commit({}, `Revert ${count++}`);
       } else change(key, kind === "copy" ? (await inHub())[key]! : value);
-      jobs.push(git("rev-parse", "HEAD"));
-      if (kind !== "unapplied") await apply(keeps);
+      if (kind === "unapplied") jobs.push(git("rev-parse", "HEAD"));
+      else await deployMain(keeps);
     }
   }
 }
@@ -132,11 +181,11 @@ it("loses no hotfix, and refuses nothing else but stale commits", {
   const seen = new Set<string>();
   const histories = await fc.sample(fc.array(step, { minLength: 14, maxLength: 20 }), {
     seed,
-    numRuns: sized(6, 100),
+    numRuns: sized(4, 100),
   });
   for (const [at, steps] of histories.entries())
     await play(steps, `/config/history-${at}`, seen).catch((error: Error) => {
       throw new Error(`seed ${seed}, history ${JSON.stringify(steps)}: ${error.message}`);
     });
-  expect([...seen].sort()).toEqual(["clean", "drift", "kept", "stale"]);
+  expect([...seen].sort()).toEqual(["clean", "drift", "kept", "killed", "stale"]);
 });

@@ -1,4 +1,4 @@
-/** Each command that reads a file refuses one that is too large or too deep, and names the limit. */
+/** Each command refuses a file that is too large or too deep, and names the limit. */
 // @module-tag ci
 
 import { writeFileSync } from "node:fs";

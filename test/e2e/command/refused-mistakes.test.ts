@@ -82,7 +82,7 @@ it("export --dir keeps comments and merges after a change below an anchor", asyn
   await client.create("/anchor/web", '{"base":{"a":2,"b":1},"live":{"a":1,"b":1,"c":1}}', {
     parents: true,
   });
-  await run("export /anchor --dir", folder);
+  await run("export /anchor --force --dir", folder);
   expect(readFileSync(join(folder, "web.yaml"), "utf8")).toBe(
     `${text.replace("a: 1", "a: 2")}  a: 1\n`,
   );
@@ -225,7 +225,7 @@ describe("restore", () => {
     await client.set("/kept/later", "2");
   });
 
-  it.each([[], ["--tree"]])(
+  it.each([["--why=a mistake"], ["--tree"]])(
     "refuses a zxid at which the znode didn't exist %s",
     async (...flags) => {
       const refused = await run(`restore /kept/later --at ${before}`, ...flags);

@@ -10,7 +10,13 @@ import type { CarriedZnode } from "@copse/client/subtree";
 import { HeldError, UsageError } from "../exit-code.ts";
 import { bytesOf } from "../files/text-files.ts";
 import { replaceFile } from "../files/whole-files.ts";
-import { contentFor, type FileData, isSameValue, usualEndingOf } from "./file-values.ts";
+import {
+  contentFor,
+  type FileData,
+  isSameValue,
+  refuseStandIn,
+  usualEndingOf,
+} from "./file-values.ts";
 import {
   type FolderListing,
   fileNameOf,
@@ -40,14 +46,14 @@ interface FolderPlan {
 
 /**
  * @param znodes parents first; an ancestor may be missing
- * @param isUncommitted true for a file that git couldn't bring back
+ * @param lossOf the reason and the remedy if nothing could bring this file back, or else null
  * @returns remarks for the user
  * @throws UsageError, HeldError
  */
 export async function writeFolder(
   top: string,
   znodes: readonly CarriedZnode[],
-  isUncommitted: (file: string) => boolean,
+  lossOf: (file: string) => string | null,
 ): Promise<readonly string[]> {
   const listing = existsSync(top)
     ? listFolder(top, new Set(znodes.map(({ path }) => path)))
@@ -56,11 +62,11 @@ export async function writeFolder(
   const { removed, folders, written, links, remarks } = planOf(top, listing, znodes);
   const relinked = [...links].filter(([file, bytes]) => !bytesOf(file).equals(bytes));
   const edited = [...removed, ...written.keys(), ...relinked.map(([file]) => file)].filter(
-    (file) => basename(file) !== placeholder && isUncommitted(file),
+    (file) => basename(file) !== placeholder && lossOf(file) !== null,
   );
   if (edited.length > 0)
     throw new HeldError(
-      `nothing was written, because ${edited[0]}${edited.length > 1 ? ` and ${edited.length - 1} more files have` : " has"} uncommitted changes: commit or stash them first`,
+      `nothing was written, because ${edited[0]}${edited.length > 1 ? ` and ${edited.length - 1} more files have` : " has"} ${lossOf(edited[0]!)}`,
     );
   for (const file of removed) rmSync(file, { force: true });
   for (const folder of folders.values()) mkdirSync(folder, { recursive: true });
@@ -89,7 +95,7 @@ function refuseSharedFiles(listing: FolderListing, znodes: readonly CarriedZnode
     const place = isInside ? `${folderOf(path)}/.` : placeOf(path);
     const other = owners.get(place) ?? znode;
     owners.set(place, other);
-    if (data === null ? other.data !== null : !isSameValue(data, other.data, ".json"))
+    if (data === null ? other.data !== null : !isSameValue(data, other.data, { ending: ".json" }))
       throw new UsageError(
         `nothing was written, because ${other.path} and ${path} differ, but a link to a folder gives them one file: replace the link with a copy`,
       );
@@ -158,6 +164,7 @@ function planOf(top: string, listing: FolderListing, znodes: readonly CarriedZno
 /** Returns false if the file's format can't hold the value. */
 function update(plan: FolderPlan, place: ValueFile, data: FileData): boolean {
   const former = bytesOf(place.file);
+  refuseStandIn(former, place.file);
   const hasHandwork = /(^|\s)(#|&\S)/.test(former.toString());
   const bytes = contentFor(data, place, former, !hasHandwork);
   if (bytes === null && contentFor(data, place, former) !== null)

@@ -21,9 +21,6 @@ interface FolderEntry {
   readonly above: readonly string[];
 }
 
-/** In a git hook, these name the hook's own repository. */
-const ownRepository = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-
 /**
  * @param known the files and folders that are known to be ignored
  * @throws UsageError
@@ -77,7 +74,7 @@ function ignoredAmong(entries: readonly FolderEntry[], repository: string): Fold
   // Without the dot, a name that begins with a colon would be a pattern.
   const names = entries.map(({ real }) => `./${relative(repository, real).replaceAll(sep, "/")}`);
   const input = names.map((name) => `${name}\0`).join("");
-  const ran = git(repository, ["check-ignore", "-z", "--stdin"], input, ownRepository);
+  const ran = git(repository, ["check-ignore", "-z", "--stdin"], input);
   if (ran.status !== 0 && ran.status !== 1) throw failure(repository, ran);
   const ignored = new Set(String(ran.stdout).split("\0"));
   return entries.filter((_, at) => ignored.has(names[at]!));

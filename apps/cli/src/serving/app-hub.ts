@@ -6,8 +6,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { InUseError, type ServerConfig, settingTable } from "@copse/server";
+import type { AppliedHub } from "../applying/saved-files.ts";
 import { UsageError } from "../exit-code.ts";
-import type { AppliedHub } from "../folders/saved-files.ts";
 import { readConfigFile } from "../settings/config-file.ts";
 import type { ServeFlags } from "../settings/environment.ts";
 import { accessTo } from "../setup/hub-access.ts";
