@@ -1,4 +1,5 @@
 /** One connection for all tabs of a page, owned by a SharedWorker or a tab. */
+import { isBlankId } from "./calls/arguments.ts";
 import type { Copse } from "./client.ts";
 import { connect } from "./connect.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
@@ -11,7 +12,10 @@ const workerMsMax = 1_000;
 
 /** The options of `connectShared`. */
 export interface SharedOptions extends Omit<ConnectOptions, "readOnly" | "ports"> {
-  /** Names the logged-in user, whose tabs share a connection. Required with `auth` or `token`. */
+  /**
+   * The id of the logged-in user, whose tabs share a connection and a logout. With `auth` or
+   * `token`, a tab without it has a connection of its own.
+   */
   readonly user?: string;
 }
 
@@ -28,7 +32,7 @@ export async function connectShared(
   urls: string | readonly string[],
   { user, ...options }: SharedOptions = {},
 ): Promise<Copse> {
-  const isKnown = !(options.auth || options.token) || user != null;
+  const isKnown = !(options.auth || options.token) || !isBlankId(user);
   if (!isKnown || !(await mayShare())) return connect(urls, { ...options, readOnly: true });
   const name = `copse ${JSON.stringify([urls, user])}`;
   if (!served.has(name)) {
@@ -36,7 +40,22 @@ export async function connectShared(
     void workerServes(name).then(() => serveTabs(name, hostPorts.transport));
   }
   const ports = { ...hostPorts, transport: tabTransport(name, hostPorts.transport) };
-  return connect(urls, { ...options, readOnly: true, ports });
+  const copse = await connect(urls, { ...options, readOnly: true, ports });
+  shareLogouts(copse, name);
+  return copse;
+}
+
+/** The relay tells only the tabs that it serves, and none while the hub is unreachable. */
+function shareLogouts(copse: Copse, name: string): void {
+  const channel = new BroadcastChannel(`${name} logout`);
+  const tell = (): void => channel.postMessage(null);
+  channel.onmessage = () => copse.dispatchEvent(new Event("logout in another tab"));
+  copse.addEventListener("logout", tell);
+  copse.onState((state) => {
+    if (state !== "closed") return;
+    copse.removeEventListener("logout", tell);
+    channel.close();
+  });
 }
 
 /** Browsers throw without https, and if the user blocks cookies. */

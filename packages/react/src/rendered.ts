@@ -25,7 +25,7 @@ type HydratedValues = Readonly<Record<string, HydratedValue>> | undefined;
 export type RenderedValues = readonly [
   /** Returns the server's value for a hook, given the hook's own option. */
   hydratedAt: (path: string, own?: HydratedValue) => HydratedValue | undefined,
-  /** A token's user, or the `status` of the app's own client, which its wrappers share. */
+  /** The provider's user, or the `status` of the app's own client, which its wrappers share. */
   user?: unknown,
   /** Suspends, if the provider is about to open its client (`opening.ts`). */
   suspend?: (() => never) | false,

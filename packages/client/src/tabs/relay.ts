@@ -4,7 +4,9 @@
  * Tabs share the subscription to a path: a later tab first has its own, and joins theirs when it
  * has the same state. Each tab receives the same messages as on its own connection.
  *
- * Invariant: a tab that has logged out never reads with the login of another tab.
+ * Invariants:
+ * - A logout in one tab is a logout in all tabs of the connection.
+ * - A tab that has logged out never reads with the login of another tab.
  */
 import type { Socket, Transport } from "../transport/transport.ts";
 
@@ -119,10 +121,7 @@ export class Relay {
     }
     if (op === "participate")
       this.#trials.set(seat, (this.#trials.get(seat) ?? new Map()).set(message["path"], message));
-    if (op === "logout") {
-      this.#isAnonymous = true;
-      this.#loggedOut.add(seat);
-    }
+    if (op === "logout") this.#logOut(seat);
     if (op === "auth") {
       this.#loggedOut.delete(seat);
       for (const other of [...this.#seats]) if (this.#loggedOut.has(other)) this.#sendAlone(other);
@@ -134,6 +133,16 @@ export class Relay {
         this.#welcome = { ...this.#welcome, ...reply };
       this.#sendToTabs([seat], { ...reply, id });
     });
+  }
+
+  /** The other tabs would take the hub's denials for a lost right, and keep their values. */
+  #logOut(seat: Seat): void {
+    this.#isAnonymous = true;
+    this.#loggedOut.add(seat);
+    const others = [...this.#seats].filter((other) => !this.#loggedOut.has(other));
+    for (const other of others) this.#loggedOut.add(other);
+    this.#sendToTabs(others, { event: "logout" });
+    this.#flush();
   }
 
   #leaveTrials(seat: Seat, lost: boolean): void {
