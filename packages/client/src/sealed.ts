@@ -2,9 +2,10 @@
  * Values that the hub can't read, sealed with AES-GCM for their path. The hub could return an older
  * one.
  */
-import { checkNames } from "./calls/arguments.ts";
+import { checkNames, checkOptions } from "./calls/arguments.ts";
 import { decodeBase64, encodeBase64 } from "./calls/base64.ts";
-import type { UpdateResult } from "./calls/call.ts";
+import type { ReadOptions, UpdateOptions, UpdateResult } from "./calls/call.ts";
+import { updateOptions } from "./calls/operations.ts";
 import type { Copse } from "./client.ts";
 import { CopseError } from "./errors.ts";
 import { LiveStore, type NodeStore, type StoreSink } from "./following/live-store.ts";
@@ -81,24 +82,31 @@ export class Sealed {
   }
 
   /** Reads and decrypts a value. */
-  async get<T>(node: NodeDefinition<T>): Promise<UpdateResult<T>> {
-    const { data, stat } = await this.#copse.get(node.path);
+  async get<T>(node: NodeDefinition<T>, options?: ReadOptions): Promise<UpdateResult<T>> {
+    const { data, stat } = await this.#copse.get(node.path, options);
     return { value: node.parse(await this.open(node.path, data)), stat };
   }
 
-  /** Changes an encrypted value with compare-and-set. */
+  /** Changes an encrypted value with compare-and-set, with the options of the client's `update`. */
   async update<T>(
     node: NodeDefinition<T>,
     change: (value?: T) => T | Promise<T>,
+    options: UpdateOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      readonly initial?: T;
+    } = {},
   ): Promise<UpdateResult<T>> {
+    checkOptions("update", options, updateOptions);
+    const { initial, ...terms } = options;
     let value: T | undefined;
-    const { stat } = await this.#copse.update(node.path, async (data?: string) => {
+    const reseal = async (data?: string): Promise<string> => {
       const text = data ? await this.open(node.path, data) : null;
-      const given = (text === null ? undefined : node.parse(text)) as T;
+      const given = (text === null ? initial : node.parse(text)) as T;
       const revised = await revise(node, text, given, change);
       [, value] = revised;
       return this.seal(node.path, revised[0]);
-    });
+    };
+    const { stat } = await this.#copse.update(node.path, reseal, terms);
     return { value: value as T, stat };
   }
 

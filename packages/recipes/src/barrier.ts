@@ -2,7 +2,7 @@
  * A barrier: callers of `passed` wait while it is raised. It outlives its session, unless it is
  * ephemeral.
  */
-import { type Copse, isCopseError } from "@copse/client";
+import { type Copse, isCopseError, type WriteOptions } from "@copse/client";
 import { notFree, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { checkCall, checkOptions } from "./waiting/arguments.ts";
 import { vanished } from "./waiting/own-znode.ts";
@@ -12,9 +12,9 @@ import { withRetries } from "./waiting/retries.ts";
 /** A gate at which clients wait until someone lowers it. */
 export interface Barrier {
   /** Closes the gate. Returns false if it was already raised. */
-  raise(options?: { readonly ephemeral?: boolean }): Promise<boolean>;
+  raise(options?: WriteOptions & { readonly ephemeral?: boolean }): Promise<boolean>;
   /** Opens the gate. Returns false if it was already down. */
-  lower(): Promise<boolean>;
+  lower(options?: WriteOptions): Promise<boolean>;
   /**
    * Resolves when the barrier is down.
    * @throws CopseError TIMEOUT
@@ -34,9 +34,15 @@ export function barrier(copse: Copse, path: string, options: OwnedOptions = {}):
   checkCall("barrier", copse, path, options, ["acl"]);
   const { acl } = options;
   return {
-    raise: ({ ephemeral = false } = {}) =>
-      unless("NODE_EXISTS", copse.create(path, null, { ephemeral, acl, parents: true })),
-    lower: () => unless("NO_NODE", copse.delete(path)),
+    raise: async (options = {}) => {
+      checkOptions("raise", options, ["ephemeral", ...writeOptions]);
+      const kind = { ephemeral: options.ephemeral ?? false, acl, parents: true };
+      return unless("NODE_EXISTS", copse.create(path, null, { ...termsIn(options), ...kind }));
+    },
+    lower: async (options = {}) => {
+      checkOptions("lower", options, writeOptions);
+      return unless("NO_NODE", copse.delete(path, termsIn(options)));
+    },
     passed: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         checkOptions("passed", options, ["waitMs", "signal"]);
@@ -47,6 +53,13 @@ export function barrier(copse: Copse, path: string, options: OwnedOptions = {}):
         });
       }),
   };
+}
+
+const writeOptions = ["guard", "why", "signal", "timeoutMs", "traceparent"];
+
+/** A lock may serve as the options, and a spread would miss its getters. */
+function termsIn({ guard, why, signal, timeoutMs, traceparent }: WriteOptions): WriteOptions {
+  return { guard, why, signal, timeoutMs, traceparent };
 }
 
 const neverAborts: AbortSignal = new AbortController().signal;

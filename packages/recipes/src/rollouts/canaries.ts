@@ -21,7 +21,7 @@ export interface RolloutValue {
   /** The new data. */
   readonly data: string;
   /** The rollout does not begin if the znode has another version. */
-  readonly version?: number | undefined;
+  readonly version?: number;
 }
 
 /** The command's merges add the `czxid` that they have read, because a name is no identity. */
