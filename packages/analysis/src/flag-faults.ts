@@ -1,6 +1,11 @@
 /** Says why programs can't evaluate a flag. It needs no parser, because each `set` loads it. */
 import { withoutByteOrderMark } from "@copse/client/internal";
-import { flagFaultOf, isFields, type JsonFields } from "@copse/protocol/layouts";
+import {
+  flagFaultOf,
+  isFields,
+  type JsonFields,
+  writtenFlagFaultOf,
+} from "@copse/protocol/layouts";
 import { hasFlags, parsed } from "./kinds.ts";
 import { shortened } from "./shortened.ts";
 
@@ -11,7 +16,7 @@ export function invalidFlagsIn(path: string, data: string): readonly string[] {
   const value = parsed(withoutByteOrderMark(data));
   if (!isFields(value) || !hasFlags(path, value)) return [];
   return Object.entries(value).flatMap(([name, flag]) => {
-    const fault = isFields(flag) ? faultOf(flag) : null;
+    const fault = isFields(flag) ? faultOf(flag, writtenFlagFaultOf(flag)) : null;
     return fault === null ? [] : `the flag “${shortened(name, nameUnitsMax)}” is invalid: ${fault}`;
   });
 }
@@ -24,8 +29,10 @@ function exampleOf(lists: unknown): string {
   return shortened(JSON.stringify({ [key]: [item] }), nameUnitsMax);
 }
 
-export function faultOf(flag: JsonFields): string | null {
-  const fault = flagFaultOf(flag);
+export function faultOf(
+  flag: JsonFields,
+  fault: ReturnType<typeof flagFaultOf> = flagFaultOf(flag),
+): string | null {
   switch (fault?.kind) {
     case undefined:
       return null;
@@ -41,5 +48,7 @@ export function faultOf(flag: JsonFields): string | null {
       return `“for” needs a list for each key, such as ${exampleOf(flag["for"])}`;
     case "share":
       return "its share must be from 0 to 100";
+    case "shareType":
+      return "its share must be a number without quotes";
   }
 }

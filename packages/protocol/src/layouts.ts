@@ -41,3 +41,4 @@ export {
 export { refusalDetails, withoutCounts } from "./layouts/refusal-details.ts";
 export * from "./layouts/reservations.ts";
 export * from "./layouts/services.ts";
+export * from "./layouts/write-mistakes.ts";

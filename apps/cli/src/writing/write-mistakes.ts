@@ -8,6 +8,8 @@ import { HeldError } from "../exit-code.ts";
 import { canAsk, confirm } from "../terminal/confirmation.ts";
 import { missingHistoryOf, policiesWithin } from "./history-policy.ts";
 
+export { replacementMistakes } from "@copse/protocol/layouts";
+
 const [namesShownMax, nameUnitsMax] = [20, 80];
 
 /** @throws CopseError SCHEMA */
@@ -18,15 +20,6 @@ export function refuseMistakes(faults: readonly string[]): void {
 
 export function isJson(text: string | null): boolean {
   return text !== null && jsonFaultAt(text) < 0;
-}
-
-/** @param text null for bytes that are no text */
-export function replacementMistakes(path: string, before: Znode, text: string | null): string[] {
-  const { dataLength } = before.stat;
-  if (text?.trim() === "" && dataLength > 0 && before.data?.trim() !== "")
-    return [`the new value is empty, and ${path} has ${dataLength} bytes`];
-  const heldJson = /^\s*[[{]/.test(before.data ?? "") && isJson(before.data);
-  return heldJson && !isJson(text) ? [`${path} holds JSON, and the new value is not JSON`] : [];
 }
 
 /** The keys of `before` that `text` lacks, in words; null if there are none. */

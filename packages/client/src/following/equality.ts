@@ -12,11 +12,11 @@ export function isSame(one: unknown, other: unknown): boolean {
   );
 }
 
-/** A Date, a URL and a RegExp have no members that hold their state. */
+/** A Date, a `Temporal` value, a URL and a RegExp have no members that hold their state. */
 function membersOf(value: Record<string, unknown>): Record<string, unknown> {
   if (Symbol.iterator in value) return [...(value as unknown as Iterable<unknown>)] as never;
   return typeof value["toJSON"] === "function" || value instanceof RegExp
-    ? ([JSON.stringify(value) + value] as never)
+    ? ([JSON.stringify(value) + String(value)] as never)
     : value;
 }
 

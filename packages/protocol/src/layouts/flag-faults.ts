@@ -5,7 +5,7 @@ import { flagKindOf, isDisabled } from "./flags.ts";
 /** The key that makes a definition unusable. */
 export type FlagFault =
   | { readonly kind: "foreign"; readonly key: string }
-  | { readonly kind: "state" | "disabled" | "share" | "for" | "defaultVariant" };
+  | { readonly kind: "state" | "disabled" | "share" | "shareType" | "for" | "defaultVariant" };
 
 const restrictingKeys = ["targeting", "rules", "segments", "conditions", "strategies", "enabled"];
 

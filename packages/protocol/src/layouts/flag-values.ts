@@ -146,5 +146,7 @@ export function flagFaultText(name: string, flag: unknown, fault: FlagFault): st
       return `"for" of flag ${name} must have a list for each key`;
     case "share":
       return `flag ${name} must have a share from 0 to 100`;
+    case "shareType":
+      return `the share of flag ${name} must be a number without quotes`;
   }
 }

@@ -14,7 +14,7 @@ const waitMsDefault = 30_000;
 /** From here on, a number without a unit means milliseconds: as seconds it would be cut anyway. */
 const bareMsMin = 500;
 
-const ofPut = ["version", "ttl", "why"];
+const ofPut = ["version", "ttl", "why", "force"];
 const ofDelete = ["version", "recursive", "why"];
 /** Switches that have refusals of their own if they are on. */
 const onlyOff = ["children", "ephemeral", "sequential", "container"];
@@ -26,6 +26,8 @@ export interface ZnodeCall {
   readonly isStream: boolean;
   readonly isChildren: boolean;
   readonly isRecursive: boolean;
+  /** A PUT stores its body even if that is probably a mistake. */
+  readonly isForced: boolean;
   readonly waitMs: number;
   /** Only for a GET of data, without `wait` or `stream`. */
   readonly after: ZnodeCursor | null;
@@ -47,6 +49,7 @@ export function callOf(exchange: HttpExchange, isWrite: boolean, clock: Clock): 
     isStream: query.isOn("stream"),
     isChildren: query.isOn("children"),
     isRecursive: query.isOn("recursive"),
+    isForced: exchange.method === "PUT" && query.isOn("force"),
     waitMs: waitMsOf(query.text("wait")),
     ttlMs: exchange.method === "PUT" ? ttlMsOf(query) : null,
     version: isWrite ? versionOf(query.text("version")) : null,

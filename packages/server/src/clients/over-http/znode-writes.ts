@@ -5,6 +5,7 @@
  * another client is faster, the conditions are judged again.
  */
 import { type ErrorCode, type Refusal, refuse, type ShownData } from "@copse/protocol";
+import { hasFlags, jsonIn, newFlagFaults, replacementMistakes } from "@copse/protocol/layouts";
 import type { HttpAnswer } from "../http/http-exchange.ts";
 import { validatorOf } from "./conditions.ts";
 import type { InnerClient } from "./inner-client.ts";
@@ -18,9 +19,11 @@ type WriteAnswer = HttpAnswer | Refusal;
 type Binding = Readonly<Record<string, unknown>>;
 
 const attemptsMax = 100;
+/** A flag's name may be as long as the body. */
+const mistakeUnitsMax = 500;
 const overtaken: ReadonlySet<ErrorCode> = new Set(["BAD_VERSION", "GUARD_FAILED", "NODE_EXISTS"]);
 
-export function putZnode(
+export async function putZnode(
   call: ZnodeCall,
   body: Buffer,
   client: InnerClient,
@@ -28,6 +31,8 @@ export function putZnode(
 ): Promise<WriteAnswer> {
   const { path, why, conditions, version } = call;
   const data = dataOf(body);
+  const mistake = call.isForced ? null : await mistakeIn(call, data.data ?? null, client);
+  if (mistake !== null) return mistake;
   const write = async (op: "create" | "set", fields: Binding): Promise<WriteAnswer> => {
     const reply = await client.ask(op, { path, why, ...data, ...fields });
     return reply.error ?? answers.of(op === "create" ? 201 : 200, validatorOf(reply.stat));
@@ -39,6 +44,32 @@ export function putZnode(
     if (set !== null && !("code" in set && set.code === "NO_NODE")) return set;
     return version === null ? create() : conditionFailed(path);
   });
+}
+
+/**
+ * Refuses what `copse set` refuses. It reads the present value only if the body is suspect.
+ * @param text null for bytes that are no text
+ */
+async function mistakeIn(
+  { path, conditions }: ZnodeCall,
+  text: string | null,
+  client: InnerClient,
+): Promise<Refusal | null> {
+  const valueIn = (data: string | null = null): unknown =>
+    jsonIn(data?.replace(/^\ufeff/, "") ?? null);
+  const value = valueIn(text);
+  const flags = hasFlags(path, value) ? value : undefined;
+  if (value !== undefined && newFlagFaults(flags).length === 0) return null;
+  // The write reports a missing znode and a lack of rights. A client may write without reading.
+  const read = conditions.onlyCreates ? null : await client.ask("get", { path });
+  const before = read !== null && read.error === undefined ? read : null;
+  const [mistake] =
+    value === undefined
+      ? (before && replacementMistakes(path, before, text)) || []
+      : newFlagFaults(flags, valueIn(before?.data));
+  if (mistake === undefined) return null;
+  const words = mistake.slice(0, mistakeUnitsMax);
+  return refuse("SCHEMA", `nothing was written: ${words}; ?force stores it`, path);
 }
 
 export function deleteZnode(
