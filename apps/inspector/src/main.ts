@@ -46,6 +46,8 @@ function show(mode: PageMode, isSameUser: boolean): void {
     name: pageName,
     sessionTimeoutMs: 10_000,
     subscriber: false,
+    // The model keeps zxids, which mean nothing in a restored hub.
+    allowClusterChange: false,
     auth: ({ reason }) => login.credentials(reason),
     ...(mode === "session" ? { keep: keptSession(page, isSameUser) } : { readOnly: true }),
   });

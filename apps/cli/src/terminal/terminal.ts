@@ -158,6 +158,8 @@ export async function withClient(
   const terms = {
     name: commandName,
     pingThread: false,
+    // One command's output must not mix the states of two clusters.
+    allowClusterChange: false,
     ...options,
     ...auth,
     why,

@@ -10,7 +10,7 @@ export default defineNuxtPlugin(async (nuxt) => {
   const rendered = useState<HydratedValue | undefined>("shop");
   if (import.meta.server) {
     const { liveValues } = await import("copse/client/server");
-    rendered.value = await liveValues(url, { allowClusterChange: true }).read(Shop, { initial });
+    rendered.value = await liveValues(url).read(Shop, { initial });
   } else {
     // A rollout must also see what the error page and NuxtErrorBoundary catch.
     nuxt.hook("vue:error", (error) => reportError(error));
