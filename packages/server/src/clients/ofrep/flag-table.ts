@@ -2,7 +2,7 @@
  * The flags of one version of a znode, and their evaluations as the JSON of OFREP.
  *
  * Invariants:
- * - Every value comes from the functions that `flagValue` uses.
+ * - Every value is chosen by the functions that `flagValue` uses, and has its stored digits.
  * - A flag that can't be evaluated is an error of that flag alone. The table knows no earlier
  *   version, so all members give the same answer.
  */
@@ -20,6 +20,7 @@ import {
   resolveFlag,
   resolveShare,
 } from "@copse/protocol/layouts";
+import { parseSpelled, stringifySpelled } from "./spelled-json.ts";
 
 export interface FlagAnswer {
   readonly status: 200 | 400 | 404;
@@ -28,6 +29,8 @@ export interface FlagAnswer {
 
 /** A step of a bulk evaluation takes well under a millisecond. */
 const flagsPerStep = 64;
+/** The variant of a plain flag, and of an answer without a value. */
+const plainVariant = "default";
 
 export class FlagTable {
   /** Null if the data has flags. */
@@ -37,6 +40,8 @@ export class FlagTable {
   /** An estimate of the heap that it uses once all flags have been evaluated. */
   readonly bytes: number;
   readonly #flags: JsonFields;
+  /** The same flags, from `parseSpelled`. */
+  readonly #spelled: JsonFields;
   readonly #names: readonly string[];
   readonly #prepared: Map<string, PreparedFlag> = new Map();
   /** The shares, and between them the JSON of all flags that are the same for everyone. */
@@ -46,8 +51,10 @@ export class FlagTable {
     const flags = flagsIn(data);
     this.problem = typeof flags === "string" ? flags : null;
     this.#flags = fieldsOf(flags);
+    const spelled = this.problem === null ? parseSpelled(data!.replace(/^\ufeff/, "")) : undefined;
+    this.#spelled = fieldsOf(spelled ?? flags);
     this.#names = Object.keys(this.#flags);
-    this.bytes = 16 * (data?.length ?? 0) + 512 * this.#names.length;
+    this.bytes = (spelled === undefined ? 16 : 40) * (data?.length ?? 0) + 512 * this.#names.length;
   }
 
   one(key: string, context: JsonFields): FlagAnswer {
@@ -86,7 +93,7 @@ export class FlagTable {
   #flagOf(name: string): PreparedFlag {
     let flag = this.#prepared.get(name);
     if (flag === undefined) {
-      flag = new PreparedFlag(name, this.#flags[name]);
+      flag = new PreparedFlag(name, this.#flags[name], this.#spelled[name]);
       this.#prepared.set(name, flag);
     }
     return flag;
@@ -99,11 +106,13 @@ class PreparedFlag {
   readonly isShare: boolean;
   readonly #key: string;
   readonly #flag: unknown;
+  readonly #spelled: unknown;
   readonly #answers: Record<string, FlagAnswer> = {};
 
-  constructor(key: string, flag: unknown) {
+  constructor(key: string, flag: unknown, spelled: unknown) {
     this.#key = key;
     this.#flag = flag;
+    this.#spelled = spelled;
     this.isShare =
       flagKindOf(flag) === "share" && !isDisabled(fieldsOf(flag)) && flagFaultOf(flag) === null;
     // Only frozen lists get an index.
@@ -129,7 +138,16 @@ class PreparedFlag {
     }
     // OFREP lacks that reason. An answer without a value selects the caller's default.
     const reason = found.reason === "DEFAULT" ? "STATIC" : found.reason;
-    const metadata = flagMetadataOf(this.#flag);
-    return { status: 200, json: JSON.stringify({ key, ...found, reason, metadata }) };
+    const value = "value" in found ? this.#spelledValueOf(found.variant) : undefined;
+    const notes = { ...fieldsOf(this.#flag), metadata: fieldsOf(this.#spelled)["metadata"] };
+    // Python's provider fails without a variant, and its early releases also without metadata.
+    const [variant, metadata] = [found.variant ?? plainVariant, flagMetadataOf(notes) ?? {}];
+    return { status: 200, json: stringifySpelled({ key, value, reason, variant, metadata }) };
+  }
+
+  #spelledValueOf(variant: string | undefined): unknown {
+    if (variant === undefined) return this.#spelled;
+    const definition = fieldsOf(this.#spelled);
+    return (this.isShare ? definition : fieldsOf(definition["variants"]))[variant];
   }
 }
