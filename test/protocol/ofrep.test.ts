@@ -50,7 +50,8 @@ describe.each(transports)("by %s", (transport) => {
     const { post, told } = await start();
     const of = (key: string, context: object = ann) =>
       told(post(`${evaluate}/${encodeURIComponent(key)}`, context));
-    expect(await of("a/b c")).toEqual([200, { key: "a/b c", value: 1, reason: "STATIC" }]);
+    const variant = "default";
+    expect(await of("a/b c")).toEqual([200, { key: "a/b c", value: 1, reason: "STATIC", variant }]);
     expect(await of("half", { plan: "pro" })).toEqual([
       200,
       { key: "half", value: true, reason: "TARGETING_MATCH", variant: "on" },
@@ -59,8 +60,8 @@ describe.each(transports)("by %s", (transport) => {
       200,
       { key: "large", value: 50, reason: "STATIC", variant: "large", metadata: { team: "web" } },
     ]);
-    expect(await of("disabled")).toEqual([200, { key: "disabled", reason: "DISABLED" }]);
-    expect(await of("unchosen")).toEqual([200, { key: "unchosen", reason: "STATIC" }]);
+    expect(await of("disabled")).toEqual([200, { key: "disabled", reason: "DISABLED", variant }]);
+    expect(await of("unchosen")).toEqual([200, { key: "unchosen", reason: "STATIC", variant }]);
     expect(await of("invalid")).toEqual([400, failed("PARSE_ERROR")]);
     expect(await of("toString")).toEqual([404, failed("FLAG_NOT_FOUND")]);
     for (const targetingKey of [undefined, "", " ", null, false, {}])

@@ -1,5 +1,6 @@
 /** Exports for copse's own packages. These names may change in any release. */
 
+export { checkDuration, isBlankId } from "./calls/arguments.ts";
 export { contentsOf } from "./calls/carried.ts";
 export { inBatches, patiently } from "./calls/in-batches.ts";
 export { withoutByteOrderMark } from "./calls/text-file.ts";

@@ -12,7 +12,7 @@ const tokens = new RegExp(`${stringOrNumber.source}|[[\\]{},:]`, "g");
 /** It finds each number that JavaScript would respell, except by rounding, and some other text. */
 const oddNumber = /\.\d*0\b|\d[eE][\d+-]|\.0{6}/;
 
-/** Returns a function that gives the unchanged numbers of a JSON text their spelling in `before`. */
+/** Returns a function that gives the unchanged numbers in JSON their spelling in `before`. */
 export function spellingOf(before: string): (after: string) => string {
   const spellings = new Map<string, string>();
   if (oddNumber.test(before))

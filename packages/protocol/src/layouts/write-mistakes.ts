@@ -40,7 +40,7 @@ export function hasFlags(path: string, value: unknown): boolean {
   );
 }
 
-/** Readers take a share of `"100"` for the value of an object flag, so only a write can refuse it. */
+/** Readers take a share of `"100"` for an object flag's value, so only a write refuses it. */
 export function writtenFlagFaultOf(flag: unknown): FlagFault | null {
   const isMistyped = flagKindOf(flag) === null && hasAllKeysOfShare(flag);
   return isMistyped ? { kind: "shareType" } : flagFaultOf(flag);

@@ -105,7 +105,7 @@ const znode = {
       ...conditions,
       why,
       parameter("ttl", "query", "Delete the znode if it is not written for this long, such as 30s"),
-      aSwitch("force", "Also store an empty value, other text over JSON, or an invalid flag"),
+      aSwitch("force", "Also store an empty body or other text over JSON, or an invalid flag"),
       version,
     ],
     requestBody: { description: "The data, which is stored as it is", content: data },

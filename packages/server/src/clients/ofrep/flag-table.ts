@@ -140,8 +140,9 @@ class PreparedFlag {
     const reason = found.reason === "DEFAULT" ? "STATIC" : found.reason;
     const value = "value" in found ? this.#spelledValueOf(found.variant) : undefined;
     const notes = { ...fieldsOf(this.#flag), metadata: fieldsOf(this.#spelled)["metadata"] };
-    // Python's provider fails without a variant, and its early releases also without metadata.
-    const [variant, metadata] = [found.variant ?? plainVariant, flagMetadataOf(notes) ?? {}];
+    const metadata = flagMetadataOf(notes);
+    // Python's provider fails without a variant.
+    const { variant = plainVariant } = found;
     return { status: 200, json: stringifySpelled({ key, value, reason, variant, metadata }) };
   }
 

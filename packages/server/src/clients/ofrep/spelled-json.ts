@@ -1,6 +1,6 @@
 /**
- * JSON whose numbers keep their stored digits, because Python and Java tell `1.0` from `1`, and read
- * integers of 64 bits.
+ * JSON whose numbers keep their stored digits, because Python and Java tell `1.0` from `1`, and
+ * read integers of 64 bits.
  *
  * A number that JavaScript would respell travels as a string with a mark. `JSON.rawJSON` would need
  * a reviver, which overflows the stack on one deep value, and so would spoil all flags beside it.

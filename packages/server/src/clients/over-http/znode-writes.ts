@@ -31,15 +31,15 @@ export async function putZnode(
 ): Promise<WriteAnswer> {
   const { path, why, conditions, version } = call;
   const data = dataOf(body);
-  const mistake = call.isForced ? null : await mistakeIn(call, data.data ?? null, client);
-  if (mistake !== null) return mistake;
+  const mistake = call.isForced ? null : await mistakeIn(path, data.data ?? null, client);
   const write = async (op: "create" | "set", fields: Binding): Promise<WriteAnswer> => {
     const reply = await client.ask(op, { path, why, ...data, ...fields });
     return reply.error ?? answers.of(op === "create" ? 201 : 200, validatorOf(reply.stat));
   };
   const create = (): Promise<WriteAnswer> => write("create", { parents: true, ttl: call.ttlMs });
-  if (conditions.onlyCreates && version === null) return create();
+  if (conditions.onlyCreates && version === null) return mistake ?? create();
   return conditionally(call, client, async (binding) => {
+    if (mistake !== null) return mistake;
     const set = binding === null ? null : await write("set", binding);
     if (set !== null && !("code" in set && set.code === "NO_NODE")) return set;
     return version === null ? create() : conditionFailed(path);
@@ -47,29 +47,33 @@ export async function putZnode(
 }
 
 /**
- * Refuses what `copse set` refuses. It reads the present value only if the body is suspect.
+ * Finds what `copse set` refuses, except that a string may be emptied, as a program does to hide a
+ * banner. It reads the present value only if the body is suspect.
  * @param text null for bytes that are no text
  */
 async function mistakeIn(
-  { path, conditions }: ZnodeCall,
+  path: string,
   text: string | null,
   client: InnerClient,
 ): Promise<Refusal | null> {
-  const valueIn = (data: string | null = null): unknown =>
-    jsonIn(data?.replace(/^\ufeff/, "") ?? null);
   const value = valueIn(text);
   const flags = hasFlags(path, value) ? value : undefined;
   if (value !== undefined && newFlagFaults(flags).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
-  const read = conditions.onlyCreates ? null : await client.ask("get", { path });
-  const before = read !== null && read.error === undefined ? read : null;
-  const [mistake] =
-    value === undefined
-      ? (before && replacementMistakes(path, before, text)) || []
-      : newFlagFaults(flags, valueIn(before?.data));
+  const read = await client.ask("get", { path });
+  const before = read.error === undefined ? valueIn(read.data) : undefined;
+  const isJsonLost = read.error === undefined && before !== undefined && value === undefined;
+  const [mistake] = isJsonLost
+    ? replacementMistakes(path, read, text)
+    : newFlagFaults(flags, before);
   if (mistake === undefined) return null;
   const words = mistake.slice(0, mistakeUnitsMax);
   return refuse("SCHEMA", `nothing was written: ${words}; ?force stores it`, path);
+}
+
+/** Undefined unless the text is JSON. */
+function valueIn(text: string | null | undefined): unknown {
+  return jsonIn(text?.replace(/^\ufeff/, "") ?? null);
 }
 
 export function deleteZnode(
