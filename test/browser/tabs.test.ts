@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import type { Browser, Page } from "playwright";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { launch, launchProfile } from "../support/chromium.ts";
 import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
@@ -171,4 +171,54 @@ it("a page connects if its user blocks cookies", async () => {
   await tab.waitForFunction(isConnected);
   await context.close();
   await page.close();
+});
+
+/** Returns a function that opens a tab, which logs in and shows `/mine` as its title. */
+async function tabsOf(own: Hub, user: string) {
+  const page = await serveModulePage(`
+    import { connectShared } from "copse/client/tabs";
+    const auth = () => [{ scheme: "digest", credential: location.hash.slice(1) + ":secret" }];
+    window.copse = await connectShared(${JSON.stringify(own.url)}, { user: "${user}", auth });
+    copse.store("/mine", { initial: "nothing" }).subscribe((text) => (document.title = text));
+  `);
+  const context = await browser.newContext();
+  onTestFinished(() => context.close().then(page.close));
+  return async (login: string): Promise<Page> => {
+    const tab = await context.newPage();
+    await tab.goto(`${page.url}/page#${login}`);
+    await tab.waitForFunction("window.copse?.store");
+    return tab;
+  };
+}
+
+async function annsHub(): Promise<Hub> {
+  const own = await startHub();
+  const ann = await connect(own.url, {
+    auth: () => [{ scheme: "digest", credential: "ann:secret" }],
+  });
+  await ann.create("/mine", "private", { acl: [{ scheme: "auth", id: "", perms: ["read"] }] });
+  await ann.close();
+  return own;
+}
+
+it("[Y27] a logout reaches the other tabs while the hub is unreachable", async () => {
+  const own = await annsHub();
+  const openTab = await tabsOf(own, "ann");
+  const [one, other] = [await openTab("ann"), await openTab("ann")];
+  await expect.poll(() => other.title()).toBe("private");
+  await own.destroy();
+  await one.waitForFunction("copse.state !== 'connected'");
+  expect(await other.title()).toBe("private");
+  await one.evaluate("void copse.logout().catch(() => {})");
+  await expect.poll(() => other.title()).toBe("nothing");
+});
+
+it("tabs with a blank user share no connection", async () => {
+  const own = await annsHub();
+  onTestFinished(own.destroy);
+  const openTab = await tabsOf(own, "");
+  const [ann, bob] = [await openTab("ann"), await openTab("bob")];
+  const read = "copse.get('/mine').then(({ data }) => data, ({ code }) => code)";
+  expect(await ann.evaluate(read)).toBe("private");
+  expect(await bob.evaluate(read)).toBe("NO_AUTH");
 });

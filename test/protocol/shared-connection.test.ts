@@ -8,51 +8,11 @@ import type { Transport } from "../../packages/client/src/transport/transport.ts
 import { metric } from "../support/ensemble.ts";
 import { startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
+import { Sharing } from "../support/sharing.ts";
 
 const clients = 8;
 const rounds = 60;
 const folders = ["/a", "/b"];
-
-/** The connection of clients to a relay, like between tabs, but in this process. */
-class Sharing {
-  toHub: Transport = hostPorts.transport;
-  #relay = this.#serve();
-  readonly #seats: Map<string, Seat & { readonly receive: (text: string) => void }> = new Map();
-
-  #serve(): Relay {
-    const transport: Transport = (url, events) => this.toHub(url, events);
-    return new Relay(transport, (ids, text) => {
-      for (const id of ids) this.#seats.get(id)?.receive(text);
-    });
-  }
-
-  readonly transport: Transport = (url, events) => {
-    const relay = this.#relay;
-    const id = crypto.randomUUID();
-    const seat = {
-      id,
-      receive: (text: string) => queueMicrotask(() => events.received(text)),
-      close: (code: number, reason: string) => {
-        this.#seats.delete(id);
-        events.closed(code, reason);
-      },
-    };
-    this.#seats.set(id, seat);
-    relay.join(seat, url);
-    queueMicrotask(() => events.opened());
-    return { send: (text) => relay.receive(seat, text), close: () => relay.leave(seat) };
-  };
-
-  /** Another relay takes over. */
-  replace(): void {
-    const before = this.#relay;
-    this.#relay = this.#serve();
-    for (const seat of [...this.#seats.values()]) {
-      before.leave(seat);
-      seat.close(1001, "another serves now");
-    }
-  }
-}
 
 /** A followed path and the received changes. */
 interface Following {
