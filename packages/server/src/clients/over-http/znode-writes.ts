@@ -31,7 +31,7 @@ export async function putZnode(
 ): Promise<WriteAnswer> {
   const { path, why, conditions, version } = call;
   const data = dataOf(body);
-  const mistake = call.isForced ? null : await mistakeIn(path, data.data ?? null, client);
+  const mistake = call.isForced ? null : await mistakeIn(call, data.data ?? null, client);
   const write = async (op: "create" | "set", fields: Binding): Promise<WriteAnswer> => {
     const reply = await client.ask(op, { path, why, ...data, ...fields });
     return reply.error ?? answers.of(op === "create" ? 201 : 200, validatorOf(reply.stat));
@@ -52,13 +52,14 @@ export async function putZnode(
  * @param text null for bytes that are no text
  */
 async function mistakeIn(
-  path: string,
+  { path, conditions }: ZnodeCall,
   text: string | null,
   client: InnerClient,
 ): Promise<Refusal | null> {
   const value = valueIn(text);
   const flags = hasFlags(path, value) ? value : undefined;
-  if (value !== undefined && newFlagFaults(flags).length === 0) return null;
+  const mayLoseJson = value === undefined && !conditions.onlyCreates;
+  if (!mayLoseJson && newFlagFaults(flags).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
   const read = await client.ask("get", { path });
   const before = read.error === undefined ? valueIn(read.data) : undefined;
