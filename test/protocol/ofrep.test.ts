@@ -50,7 +50,7 @@ describe.each(transports)("by %s", (transport) => {
     const { post, told } = await start();
     const of = (key: string, context: object = ann) =>
       told(post(`${evaluate}/${encodeURIComponent(key)}`, context));
-    const variant = "default";
+    const variant = "";
     expect(await of("a/b c")).toEqual([200, { key: "a/b c", value: 1, reason: "STATIC", variant }]);
     expect(await of("half", { plan: "pro" })).toEqual([
       200,

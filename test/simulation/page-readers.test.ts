@@ -51,7 +51,7 @@ function openPage(world: World, ensemble: SimulatedEnsemble, transport: "auto" |
     transport === "auto" ? { rollout: canaries({ errors: false }) } : {},
   );
   const versions: number[] = [];
-  store.subscribe(() => versions.push(store.version ?? -1));
+  store.subscribe(() => store.isCanary || versions.push(store.version ?? -1));
   return { transport, reader, store, versions };
 }
 

@@ -118,7 +118,7 @@ describeBoth("a good value", () => {
     expect([first.length, first[0]!.store.get(), first[0]!.store.version, plain.get()]).toEqual([
       6,
       "new",
-      0,
+      null,
       "old",
     ]);
     expect(await ensemble.until(subscribers(driver, "/a"))).toMatchObject({

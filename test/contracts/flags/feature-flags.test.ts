@@ -116,3 +116,11 @@ it("an object flag keeps its identity until it changes itself", async () => {
   expect(await themeAfter("red", true)).toBe(first);
   expect(await themeAfter("blue", true)).toEqual({ colour: "blue" });
 });
+
+it("a store shows the valid flags beside a flag that was never valid", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/flags", JSON.stringify({ header: good, broken: { ...good, share: 110 } }));
+  const store = copse.store(defineFlags("/flags"));
+  await store.ready();
+  expect(flagValue(store.get(), "header", "default")).toBe("new");
+});

@@ -103,7 +103,10 @@ it("OFREP, the providers and flagValue agree for random flags and contexts", asy
           web: InBrowsers.getClient().getObjectValue(key, otherwise),
         }).toEqual({ bulk: expected, stock: expected, own: expected, web: expected });
         if (own.errorCode !== "TYPE_MISMATCH")
-          expect([variant, errorCode]).toEqual([own.variant, own.errorCode]);
+          expect([variant, errorCode]).toEqual([
+            own.errorCode ? undefined : (own.variant ?? ""),
+            own.errorCode,
+          ]);
       }
   };
   await fc.assert(fc.property(flagSets, contexts as fc.Arbitrary<EvaluationContext>, agrees), {
@@ -130,7 +133,12 @@ it("the guide's curl gets a flag", async () => {
   const [line] = /^curl .*/m.exec(readFileSync(`${root}/apps/docs/feature-flags.md`, "utf8"))!;
   const run = new Process("sh", ["-c", line.replace(":7181", `:${port}`)]);
   await run.exited;
-  expect(JSON.parse(run.out)).toEqual({ key: "new-search", value: true, reason: "STATIC" });
+  expect(JSON.parse(run.out)).toEqual({
+    key: "new-search",
+    value: true,
+    reason: "STATIC",
+    variant: "",
+  });
 });
 
 /** Writes at `url`, and evaluates at `port` after each event, until an ACL forbids it. */

@@ -138,7 +138,7 @@ function firstGood(
       // No change has mended data, so its stat must not make the hub leave out the stored data.
       version.mended = result
         ? {
-            from: { data: node.format(result.value), stat: { ...stat, mtime: 0 } },
+            from: { data: result.data, stat: { ...stat, mtime: 0 } },
             error: result.error,
           }
         : { from: raw };

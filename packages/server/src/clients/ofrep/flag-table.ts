@@ -29,8 +29,6 @@ export interface FlagAnswer {
 
 /** A step of a bulk evaluation takes well under a millisecond. */
 const flagsPerStep = 64;
-/** The variant of a plain flag, and of an answer without a value. */
-const plainVariant = "default";
 
 export class FlagTable {
   /** Null if the data has flags. */
@@ -141,8 +139,8 @@ class PreparedFlag {
     const value = "value" in found ? this.#spelledValueOf(found.variant) : undefined;
     const notes = { ...fieldsOf(this.#flag), metadata: fieldsOf(this.#spelled)["metadata"] };
     const metadata = flagMetadataOf(notes);
-    // Python's provider fails without a variant.
-    const { variant = plainVariant } = found;
+    // Python's provider fails without this key. A name could be taken for a real variant.
+    const { variant = "" } = found;
     return { status: 200, json: stringifySpelled({ key, value, reason, variant, metadata }) };
   }
 
