@@ -24,13 +24,13 @@ async function medianStall({ ports: [port] }) {
 }
 
 /** Returns the figures of each build, and of the bare server. */
-export async function measureBesideBare({ begin, load, medians, builds, port, seconds }) {
+export async function measureBesideBare({ begin, takeTurns, builds, port }) {
   const systems = new Map();
   for (const [at, build] of builds.entries())
     systems.set(build, await begin(build, 1, port + 10 * at));
   const { ports, pids, stop } = await startBare(port + 50);
-  const bare = { run: (row) => load({ seconds, ...row, system: "copse", ports, pids }) };
-  const figures = await medians(fanOut, new Map([...systems, ["bare", bare]]));
+  const bare = { target: { system: "copse", ports, pids } };
+  const figures = await takeTurns(fanOut, new Map([...systems, ["bare", bare]]));
   await stop();
   for (const [build, system] of systems) {
     figures[build].followedBytes = await followedBytes(system);

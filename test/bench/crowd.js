@@ -113,7 +113,8 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   const folder = mkdtempSync(join(tmpdir(), "copse-crowd-"));
   const security = isSecure ? await secured(folder, more.keyType ?? "ec") : null;
   const start = {
-    copse: () => startCopse(command, 1, folder, port, [...flags, ...(security?.flags ?? [])], node),
+    copse: () =>
+      startCopse(command, 1, folder, port, [...flags, ...(security?.flags ?? [])], () => node),
     nats: () => startNats(folder, port, security),
     bare: () => startBare(port),
   }[system];

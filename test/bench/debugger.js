@@ -2,12 +2,15 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
 
-const targets = "http://127.0.0.1:9229/json";
+const portOf = (member) => 9_228 + member;
 /** Flags of Node, because a hub normally opens no debugger. */
-export const inspectable = ["--inspect=127.0.0.1:9229", "--inspect-publish-uid=http"];
+export const inspectable = (member) => [
+  `--inspect=127.0.0.1:${portOf(member)}`,
+  "--inspect-publish-uid=http",
+];
 
-export async function openDebugger() {
-  const socket = new WebSocket(await address());
+export async function openDebugger(member = 1) {
+  const socket = new WebSocket(await address(portOf(member)));
   await once(socket, "open");
   let id = 0;
   const ask = (method, params = {}) =>
@@ -25,9 +28,9 @@ export async function openDebugger() {
   return { ask, close: () => socket.close() };
 }
 
-async function address() {
+async function address(port) {
   for (;;) {
-    const list = await fetch(targets).catch(() => null);
+    const list = await fetch(`http://127.0.0.1:${port}/json`).catch(() => null);
     if (list !== null) return (await list.json())[0].webSocketDebuggerUrl;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }

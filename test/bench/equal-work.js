@@ -26,6 +26,7 @@ function worksOf() {
     set: { request: short.set, share: 1 },
     "set 10 kB": { request: long.set, share: 0.1 },
     create: { request: short.create, share: 1 },
+    "set, 3 members": { request: short.set, share: 0.5, members: 3 },
     "set 10 kB, 3 members": { request: long.set, share: 0.1, members: 3 },
   };
 }

@@ -41,7 +41,7 @@ export async function measureFollowers({ builds, hasZooKeeper, hasRedis, place, 
   try {
     for (const [name, command] of Object.entries(builds)) {
       const first = port + 200 + 100 * hubs.length;
-      const hub = await startCopse(command, 3, join(folder, name), first, [], [], [], place);
+      const hub = await startCopse(command, 3, join(folder, name), first, [], () => [], [], place);
       hubs.push({ ...(await leaderLast("copse", hub)), command });
     }
     if (hasZooKeeper)

@@ -9,7 +9,7 @@
  * open loop, which sends at fixed times and counts each wait from that time, so that a pause
  * affects all later requests. Prints JSON: operations per second, percentiles in milliseconds, the
  * members' CPU per operation in microseconds, and this process's own share of a core, to show if it
- * is at its limit.
+ * is at its limit. As a forked process, it instead runs the slices that `slices.js` asks for.
  */
 import { readFileSync } from "node:fs";
 import { EtcdConnection, etcdRequests } from "./etcd-connection.js";
@@ -31,6 +31,7 @@ const {
   perSecond = null,
 } = task;
 const warmMs = Math.min(1_500, seconds * 300);
+const latenciesMax = 2_000_000;
 const followed = "/bench/n0";
 
 const copse = {
@@ -94,112 +95,91 @@ function percentile(sorted, share) {
     : sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
 }
 
-async function inTurn() {
+async function openAll() {
   const connected = [];
   for (let number = 0; number < connections; number++)
     connected.push(await open(ports[number % ports.length]));
-  const latencies = [];
-  const until = performance.now() + warmMs + seconds * 1_000;
-  let from = null;
-  // With `count`, it measures from the first request on.
-  for (let at = 0; task.count ? at < task.count : performance.now() < until; at++) {
-    const connection = connected[at % connections];
-    if (from === null && (task.count || performance.now() >= until - seconds * 1_000))
-      from = { cpu: serverCpu(), own: process.cpuUsage(), start: performance.now() };
-    const sentAt = performance.now();
-    await new Promise((resolve) => {
-      connection.onFrame = resolve;
-      connection.write(requests[work](connection.nextId++, connection));
-    });
-    if (from !== null) latencies.push(performance.now() - sentAt);
-  }
-  return figures(latencies.length, latencies, from);
+  return connected;
+}
+
+// Each of the loops returns a function that runs until a time, and returns its operations. No
+// request is in flight afterwards.
+
+async function inTurn() {
+  const connected = await openAll();
+  return async (until, latencies) => {
+    let at = 0;
+    for (; task.count ? at < task.count : performance.now() < until; at++) {
+      const connection = connected[at % connections];
+      const sentAt = performance.now();
+      await new Promise((resolve) => {
+        connection.onFrame = resolve;
+        connection.write(requests[work](connection.nextId++, connection));
+      });
+      latencies.push(performance.now() - sentAt);
+    }
+    return at;
+  };
 }
 
 async function openLoop() {
-  const connected = [];
-  const latencies = [];
-  let answered = 0;
-  const from = performance.now() + warmMs;
-  for (let number = 0; number < connections; number++) {
-    const connection = await open(ports[number % ports.length]);
-    const due = [];
-    let head = 0;
-    connection.onFrame = (replies) => {
-      const now = performance.now();
-      for (let left = replies; left > 0; left--) {
-        const at = due[head++];
-        if (at >= from) latencies.push(now - at);
-      }
-      answered += replies;
-    };
-    connected.push({ connection, due });
-  }
-  const start = performance.now();
-  const until = start + warmMs + seconds * 1_000;
-  let sent = 0;
-  let measured = null;
-  for (let now = start; now < until; now = performance.now()) {
-    if (measured === null && now >= from)
-      measured = { cpu: serverCpu(), own: process.cpuUsage(), start: now, answered };
-    for (const owed = ((now - start) * perSecond) / 1_000; sent < owed; sent++) {
-      const { connection, due } = connected[sent % connections];
-      due.push(start + (sent * 1_000) / perSecond);
-      connection.write(requests[work](connection.nextId++, connection));
+  const connected = await openAll();
+  return async (until, latencies) => {
+    const start = performance.now();
+    const dueAt = (number) => start + (number * 1_000) / perSecond;
+    for (const [first, connection] of connected.entries()) {
+      let number = first;
+      connection.onFrame = (replies) => {
+        for (let left = replies; left > 0; left--, number += connections)
+          latencies.push(performance.now() - dueAt(number));
+      };
     }
-    await new Promise((resolve) => setTimeout(resolve, 1));
-  }
-  const operations = answered - measured.answered;
-  const patience = performance.now() + 5_000;
-  const result = figures(operations, [], measured);
-  while (answered < sent && performance.now() < patience)
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  return { ...result, ...percentiles(latencies), unanswered: sent - answered };
+    let sent = 0;
+    while (dueAt(sent) < until || latencies.length < sent) {
+      for (const now = Math.min(until, performance.now()); dueAt(sent) < now; sent++) {
+        const connection = connected[sent % connections];
+        connection.write(requests[work](connection.nextId++, connection));
+      }
+      await new Promise((resolve) => setTimeout(resolve, 1));
+    }
+    return sent;
+  };
 }
 
 async function closedLoop() {
-  let done = 0;
-  let isMeasuring = false;
-  const latencies = [];
-  for (let number = 0; number < connections; number++) {
-    const connection = await open(ports[number % ports.length]);
-    const sentAt = [];
-    let head = 0;
-    const send = (times) => {
-      const now = performance.now();
-      const frames = [];
-      for (let left = times; left > 0; left--) {
-        frames.push(requests[work](connection.nextId++, connection));
-        sentAt.push(now);
-      }
-      connection.write(frames.length === 1 ? frames[0] : Buffer.concat(frames));
+  const connected = await openAll();
+  return async (until, latencies) => {
+    let done = 0;
+    const keepBusy = (connection, resolve) => {
+      const sentAt = [];
+      const send = (times, now) => {
+        const frames = [];
+        for (let left = times; left > 0; left--) {
+          frames.push(requests[work](connection.nextId++, connection));
+          sentAt.push(now);
+        }
+        connection.write(frames.length === 1 ? frames[0] : Buffer.concat(frames));
+      };
+      connection.onFrame = (replies) => {
+        if (replies === 0) return;
+        const now = performance.now();
+        done += replies;
+        for (let left = replies; left > 0; left--) {
+          const latency = now - sentAt.shift();
+          if (latencies.length < latenciesMax) latencies.push(latency);
+        }
+        if (now < until) send(replies, now);
+        else if (sentAt.length === 0) resolve();
+      };
+      send(outstanding, performance.now());
     };
-    connection.onFrame = (replies) => {
-      if (replies === 0) return;
-      const now = performance.now();
-      done += replies;
-      for (let left = replies; left > 0; left--) {
-        const latency = now - sentAt[head++];
-        if (isMeasuring && latencies.length < 2_000_000) latencies.push(latency);
-      }
-      if (head > 10_000) {
-        sentAt.splice(0, head);
-        head = 0;
-      }
-      send(replies);
-    };
-    send(outstanding);
-  }
-  await new Promise((resolve) => setTimeout(resolve, warmMs));
-  isMeasuring = true;
-  const [from, cpu, own, start] = [done, serverCpu(), process.cpuUsage(), performance.now()];
-  await new Promise((resolve) => setTimeout(resolve, seconds * 1_000));
-  return figures(done - from, latencies, { cpu, own, start });
+    await Promise.all(connected.map((one) => new Promise((resolve) => keepBusy(one, resolve))));
+    return done;
+  };
 }
 
 /** Up to ten thousand siblings each. */
 async function fill() {
-  const from = { cpu: serverCpu(), own: process.cpuUsage(), start: performance.now() };
   const connection = await open(ports[0]);
   let made = 0;
   const next = () => {
@@ -211,8 +191,7 @@ async function fill() {
         : `/bench/fill${Math.floor(at / 10_000)}/n${at}`;
     return requests.make(connection.nextId++, path, connection);
   };
-  await pipelined(connection, next, outstanding);
-  return figures(task.znodes, [], from);
+  return () => pipelined(connection, next, outstanding).then(() => task.znodes);
 }
 
 /** Milliseconds until the last follower has the new value. */
@@ -235,9 +214,8 @@ async function fanOut() {
       if (got >= connections) resolveRound();
     };
   }
-  const changeFor = async (ms) => {
-    const times = [];
-    for (const until = performance.now() + ms; performance.now() < until;) {
+  return async (until, latencies) => {
+    while (performance.now() < until) {
       got = 0;
       const sentAt = performance.now();
       const round = new Promise((resolve) => {
@@ -245,24 +223,29 @@ async function fanOut() {
       });
       writer.write(requests.change(writer.nextId++, followed, writer));
       await round;
-      times.push(performance.now() - sentAt);
+      latencies.push(performance.now() - sentAt);
     }
-    return times;
+    return latencies.length * connections;
   };
-  await changeFor(warmMs);
-  const from = { cpu: serverCpu(), own: process.cpuUsage(), start: performance.now() };
-  const times = await changeFor(seconds * 1_000);
-  return figures(times.length * connections, times, from);
 }
 
-function figures(operations, latencies, { cpu, own, start }) {
-  const elapsed = (performance.now() - start) / 1_000;
-  const used = process.cpuUsage(own);
+async function runSlice(loop, ms) {
+  const [cpu, own, start] = [serverCpu(), process.cpuUsage(), performance.now()];
+  const latencies = [];
+  const operations = await loop(start + ms, latencies);
+  const elapsedMs = performance.now() - start;
+  const { user, system } = process.cpuUsage(own);
+  return { operations, latencies, elapsedMs, cpu, ownUs: user + system };
+}
+
+/** The members' CPU counts from the first slice until now, so it includes work between slices. */
+function figures(slices) {
+  const sum = (name) => slices.reduce((total, slice) => total + slice[name], 0);
   return {
-    opsPerSecond: Math.round(operations / elapsed),
-    ...percentiles(latencies),
-    serverCpuUs: round((serverCpu() - cpu) / operations),
-    loadCpuShare: round((used.user + used.system) / 1e6 / elapsed),
+    opsPerSecond: Math.round((sum("operations") * 1_000) / sum("elapsedMs")),
+    serverCpuUs: round((serverCpu() - slices[0].cpu) / sum("operations")),
+    loadCpuShare: round(sum("ownUs") / 1_000 / sum("elapsedMs")),
+    ...percentiles(slices.flatMap(({ latencies }) => latencies)),
   };
 }
 
@@ -292,5 +275,17 @@ const run =
         : perSecond !== null
           ? openLoop
           : closedLoop;
-console.log(JSON.stringify(await run()));
-process.exit(0);
+const loop = await run();
+if (process.send === undefined) {
+  if (work !== "fill" && !task.count) await runSlice(loop, warmMs);
+  console.log(JSON.stringify(figures([await runSlice(loop, seconds * 1_000)])));
+  process.exit(0);
+}
+const measured = [];
+process.on("message", async (order) => {
+  if (order === "end") return process.send(figures(measured), () => process.exit(0));
+  const slice = await runSlice(loop, order.sliceMs);
+  if (order.isMeasured) measured.push(slice);
+  process.send(figures([slice]));
+});
+process.send("ready");

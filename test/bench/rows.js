@@ -5,6 +5,8 @@
  * the members' CPU per operation, `waitGoal` that of the median. `without`: peers that the load
  * generator does not support (its etcd client has no window of HTTP/2).
  */
+import { spreadOf } from "./slices.js";
+
 const set = { work: "set", connections: 100, outstanding: 10, members: 1 };
 const large = { work: "set", connections: 10, outstanding: 5, members: 1 };
 const three = { members: 3, connections: 99, outstanding: 10 };
@@ -104,9 +106,10 @@ export function columnsOf(peers) {
     const read = (row) => {
       if (row[peer] === undefined) return "–";
       const value = row.copse[figure] / row[peer][figure];
-      return times(value, reached(value, aim(row), isLeast));
+      const spread = spreadOf(row.copse, row[peer], figure).map((ratio) => ratio.toFixed(2));
+      return `${times(value, reached(value, aim(row), isLeast))} (${spread.join("–")})`;
     };
-    return [title, 10, read];
+    return [title, 23, read];
   };
   const nothing = () => undefined;
   return [

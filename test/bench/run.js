@@ -11,6 +11,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { measureAllocations } from "./allocations.js";
 import { linesBesideBare, measureBesideBare } from "./beside-bare.js";
 import { drawChart } from "./chart.js";
 import { runClients } from "./clients.js";
@@ -32,6 +33,7 @@ import { measureRestarts } from "./restart.js";
 import { columnsOf, printLine, printTable, rows } from "./rows.js";
 import { runRules } from "./rules.js";
 import { measureServices } from "./services.js";
+import { inSlices } from "./slices.js";
 import {
   hasEtcd,
   hasNats,
@@ -96,9 +98,10 @@ async function begin(system, members, firstPort = port, more = []) {
     await stop();
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
+  const target = { system: system in builds ? "copse" : system, ports, pids };
   return {
-    run: (task) =>
-      load({ seconds, ports, ...task, system: system in builds ? "copse" : system, pids }),
+    target,
+    run: (task) => load({ seconds, ...target, ...task }),
     end,
     command: builds[system],
     folder,
@@ -121,17 +124,14 @@ function load(task) {
   });
 }
 
-/** Returns each system's round with the median throughput. Rounds alternate between systems. */
-async function medians(row, systems) {
+/** Returns each system's figures for one row. */
+function takeTurns(row, systems) {
   const loaded = [...systems].filter(([system]) => !row.without?.includes(system));
-  const results = loaded.map(() => []);
-  for (let round = 0; round < rounds; round++)
-    for (const [at, [, { run }]] of loaded.entries()) results[at].push(await run(row));
-  for (const all of results) all.sort((one, other) => one.opsPerSecond - other.opsPerSecond);
-  return Object.fromEntries(loaded.map(([system], at) => [system, results[at][rounds >> 1]]));
+  const tasks = new Map(loaded.map(([system, { target }]) => [system, { ...row, ...target }]));
+  return inSlices(tasks, { seconds: seconds * rounds, warmSeconds: isQuick ? 1 : 4 });
 }
 
-/** The systems run at the same time, and get their loads one after the other. */
+/** The systems run at the same time, and take turns at each load. */
 async function compare(members, columns) {
   const wanted = rows.filter(
     (row) => row.members === members && (only === null || only.includes(row.name)),
@@ -150,7 +150,7 @@ async function compare(members, columns) {
     );
   await Promise.all([...systems.values()].flatMap(warm));
   for (const row of wanted) {
-    const result = { ...row, ...(await medians(row, systems)) };
+    const result = { ...row, ...(await takeTurns(row, systems)) };
     report.results.push(result);
     printLine(
       columns,
@@ -344,7 +344,7 @@ if (given.includes("--wire") && hasZooKeeper(given.includes("--install"))) {
   printFigures("beside ZooKeeper, for its own clients", report.wire);
 }
 if (given.includes("--bare")) {
-  const measuring = { begin, load, medians, seconds, port: port + 400 };
+  const measuring = { begin, takeTurns, port: port + 400 };
   report.bare = await measureBesideBare({ ...measuring, builds: Object.keys(builds) });
   printTable(linesBesideBare(report.bare));
 }
@@ -357,6 +357,10 @@ if (given.includes("--strangers"))
 if (given.includes("--equal-work") && "earlier" in builds) {
   report.equalWork = await compareEqualWork({ begin, rounds, port: port + 1_200 });
   printTable(report.equalWork);
+}
+if (given.includes("--allocations")) {
+  report.allocations = await measureAllocations({ builds, port: port + 1_200 });
+  printTable(report.allocations);
 }
 if (given.includes("--soak")) measured("soak", { port: port + 320, minutes });
 if (given.includes("--clients")) report.clients = await runClients({ isQuick });

@@ -38,7 +38,7 @@ export async function startCopse(
   folder,
   firstPort,
   more = [],
-  node = [],
+  node = () => [],
   under = [],
   { env, reach } = loopback,
 ) {
@@ -68,7 +68,7 @@ export async function startCopse(
       ...asMember,
       ...more,
     ];
-    const [program, ...args] = [...under, process.execPath, ...node, command, ...flags];
+    const [program, ...args] = [...under, process.execPath, ...node(id), command, ...flags];
     const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "inherit"] });
     child.stdout.resume();
     return child;
