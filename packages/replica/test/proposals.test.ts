@@ -280,6 +280,15 @@ it("settles no txn by the entry of another member or an earlier start", () => {
   expect([member.proposals.readAheadUnits, member.proposals.size]).toEqual([0, 1]);
 });
 
+it("decodes a checked entry once, also if it comes in parts", () => {
+  const { proposals } = new Proposing();
+  const entry = () => new Parts(["#b:1 ", JSON.stringify({ format: 1, txns: [expiry] })]);
+  proposals.isReadable(entry());
+  using parse = vi.spyOn(JSON, "parse");
+  expect(proposals.match(entry()).proposals).toEqual([{ txn: expiry }]);
+  expect(parse).not.toHaveBeenCalled();
+});
+
 it("tells each proposer once that its result is lost, and then forgets the txn", () => {
   const member = new Proposing();
   member.propose("a");

@@ -5,7 +5,7 @@ import { multiLock } from "@copse/recipes/multi-lock";
 import { writeLock } from "@copse/recipes/read-write-lock";
 import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
-import { TestEnsemble } from "@copse/testing";
+import { TestEnsemble, testEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { quiet } from "../../support/recipe-clients.ts";
 
@@ -162,4 +162,15 @@ describe("signals of a long session", () => {
         : ((sessionSignal as unknown as Record<symbol, Set<unknown> | undefined>)[kept]?.size ?? 0);
     expect([listeners, dependants]).toEqual([0, 0]);
   });
+});
+
+it("the reason of a lost lock has a stack, and that of a release has none", async () => {
+  await using ensemble = await testEnsemble();
+  const copse = await ensemble.connect();
+  const [released, lost] = [await lock(copse, "/a"), await lock(copse, "/b")];
+  await released.close();
+  await ensemble.expireSession(copse);
+  expect(released.signal.reason.stack).not.toMatch(/^\s+at /m);
+  expect(lost.signal.reason.stack).toMatch(/^\s+at /m);
+  expect(new Error().stack).toMatch(/^\s+at /m);
 });
