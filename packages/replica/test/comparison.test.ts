@@ -10,7 +10,7 @@ function comparisonOf(tree: Tree, told: PeerMessage[], proposed: unknown[] = [])
     clock: { now: () => 0, wall: () => 0 },
     coordinator: { isHere: false, member: "1" },
     proposals: { add: (txn: unknown) => proposed.push(txn) },
-    roster: { canUse: () => true, others: ["1", "2"], places: [{ id: "1" }] },
+    roster: { others: ["1", "2"], places: [{ id: "1" }] },
     edges: { following: [] },
     tell: (_peer: string, message: PeerMessage) => told.push(message),
     tally: { hashMismatches: 0 },

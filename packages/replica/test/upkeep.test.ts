@@ -62,7 +62,7 @@ function said(
     coordinator: { isHere: true, term: 1, isHereIn: () => true },
     proposals: { add: () => {} },
     clock: { now: () => 1_000, wall: () => 0 },
-    roster: { cluster: "c", factsOf, canUse: () => true },
+    roster: { cluster: "c", factsOf },
   };
   new Upkeep(
     { member: "1", limits: tree.limits, rootAcl: null } as unknown as EnsembleOptions,

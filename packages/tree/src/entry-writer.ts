@@ -1,7 +1,7 @@
 /**
  * Encodes txns as one entry of the log. Large values are parts of their own, without a copy.
  *
- * Invariant: the entry has the newest format that one of its txns needs.
+ * Invariant: the entry has the newest format of its txns.
  */
 
 import {
@@ -17,7 +17,6 @@ import { heapTexts } from "@copse/protocol/internal";
 import { txnFormat } from "./formats.ts";
 import { isLarge, type LargeWrite, textAround } from "./large-value.ts";
 import { encodeOperation, type Txn } from "./txn.ts";
-import { formatOf } from "./txn-format.ts";
 
 export class EntryWriter {
   readonly #writer: ByteWriter;
@@ -37,7 +36,7 @@ export class EntryWriter {
   add(txn: Txn, operation?: ByteWriter): void {
     const writer = this.#writer;
     if (this.length > 0) writer.text(",");
-    this.#format = Math.max(this.#format, formatOf(txn));
+    this.#format = Math.max(this.#format, txn.format ?? txnFormat.first);
     if (txn.kind !== "write") return void writer.text(JSON.stringify(txn));
     beginLoggedWrite(txn, writer);
     if (isLarge(txn.write)) this.#addLarge(txn.write);

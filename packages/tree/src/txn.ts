@@ -27,7 +27,7 @@ import {
 import type { Proof } from "./access/identities.ts";
 import type { CreatorBudget } from "./creators.ts";
 import type { EnsembleTable } from "./ensemble.ts";
-import { type DeclaredFormat, type txnFormat, txnFormats } from "./formats.ts";
+import { type TxnFormat, type txnFormat, txnFormats } from "./formats.ts";
 import type { CheckedSchemas } from "./history/schemas.ts";
 import type { TreeLimits } from "./tree.ts";
 
@@ -42,7 +42,7 @@ export interface WriteTxn extends LoggedWrite {
   readonly kind: "write";
   readonly write: Write | Authenticate;
   /** Selects the checks. Absent for those of the oldest builds. */
-  readonly format?: DeclaredFormat;
+  readonly format?: TxnFormat;
   /** Does not belong to the session. */
   readonly certificate?: Proof;
   readonly budget?: CreatorBudget;
@@ -61,7 +61,7 @@ export interface OpenTxn {
   readonly connection: string;
   readonly proofs?: readonly Proof[];
   readonly wall?: number;
-  /** Of one token subject. A move has it only with the format `lateLogins`. */
+  /** Of one token subject. It counts only if the session gets its first token. */
   readonly sessionsMax?: number;
   /** A move with `reloads` also deletes the session's places. */
   readonly format?:
@@ -120,7 +120,6 @@ export interface ReapTxn {
   readonly kind: "reap";
   readonly path: string;
   readonly czxid: number;
-  /** Only for a room that older formats keep. */
   readonly format?: typeof txnFormat.unrecordedRooms;
 }
 

@@ -14,7 +14,6 @@ import { isLarge, type LargeWrite, largePrintOf } from "../src/large-value.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
 import { decodeTxns, printOf, type WriteTxn, writeAndPrint } from "../src/txn.ts";
-import { formatOf } from "../src/txn-format.ts";
 import { entryOf, writeTxn } from "./write-txn.ts";
 
 const text = "x".repeat(10_000);
@@ -87,9 +86,7 @@ describe("large values", () => {
       const small = writeTxn(tree, "s", { op: "set", path: '/,"data":#', value: null, version: 1 });
       for (const txns of [[txn], [small, txn, txn, small]]) {
         expect(decodeTxns(entryOf(txns))).toEqual(txns);
-        expect(JSON.parse(entryOf(txns)).format).toBe(8);
       }
-      expect(formatOf(txn)).toBe(8);
     }
   });
 

@@ -5,9 +5,9 @@ import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { QuotaTable } from "../src/operations/quota.ts";
 import { Tree } from "../src/tree.ts";
-import { decodeTxns, type WriteTxn } from "../src/txn.ts";
-import { formatOf } from "../src/txn-format.ts";
-import { entryOf, writeTxn } from "./write-txn.ts";
+import type { WriteTxn } from "../src/txn.ts";
+import { touchesQuota } from "../src/write-ops.ts";
+import { writeTxn } from "./write-txn.ts";
 
 const paths = ["/a", "/a/b", "/a/b/c", "/d"] as const;
 const text = (data: string): Value => madeValue(data, Buffer.byteLength(data), false);
@@ -106,7 +106,7 @@ describe("quotas", () => {
           for (const { path: at, used } of after) expect(used).toEqual(counted(tree, at));
           if (applied.outcome !== "done") expect(after).toEqual([...before.values()]);
           // Only writes that change quotas may exceed one.
-          if (formatOf({ kind: "write", write: one } as WriteTxn) === 2) continue;
+          if (touchesQuota(one as WriteTxn["write"])) continue;
           for (const { path: at, quota: bound, used } of after) {
             const was = before.get(at);
             if (was === undefined || JSON.stringify(was.quota) !== JSON.stringify(bound)) continue;
@@ -180,15 +180,5 @@ describe("quotas", () => {
     expect(ask(set("/copse/quota/one-more", "{}"))).toBe("QUOTA_EXCEEDED");
     expect(ask(create("/copse/quota/another", "{}"))).toBe("QUOTA_EXCEEDED");
     expect(ask(set("/copse/quota/n0", '{"count":1}'))).toBeNull();
-  });
-
-  it("use log entries that older builds refuse to read", () => {
-    const tree = freshTree();
-    const plain = txnOf(tree, create("/a", null) as WriteTxn["write"]);
-    const bound = txnOf(tree, { op: "multi", ops: [create("/copse/quota/a", "{}", true)] });
-    expect([formatOf(plain), formatOf(bound)]).toEqual([1, 2]);
-    const entry = entryOf([bound]);
-    expect(entry).toContain('"format":2');
-    expect(decodeTxns(entry)).toEqual([bound]);
   });
 });

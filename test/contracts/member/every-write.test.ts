@@ -163,9 +163,9 @@ const released = (): string[] =>
     .trimEnd()
     .split("\n");
 
-/** `undo` and `forget` declare the newest format of their checks that all members read. */
+/** A new entry has the current format, and the proposer's time only where a credential needs it. */
 const comparable = (line: string): string =>
-  /"op":"(undo|forget)"/.test(line) ? line.replaceAll(/"format":\d+/g, "") : line;
+  line.startsWith("entry ") ? line.replaceAll(/,?"(format|wall)":\d+/g, "") : line;
 
 it("[F1] the same requests give the entries, replies and states of the release", async () => {
   const lines = [

@@ -387,14 +387,22 @@ function decodeStepTime(message: Record<string, unknown>, limits: Limits): StepT
 
 /** Returns the same object if nothing is repeated: its cached text stays valid. */
 export function withUniqueAcls<W extends SingleWrite | Write>(write: W): W {
+  return withAcls(write, uniqueItems);
+}
+
+/** Changes each ACL of a write. Returns the same object if `change` returns the same lists. */
+export function withAcls<W extends SingleWrite | Write>(
+  write: W,
+  change: (acl: readonly AclItem[]) => readonly AclItem[],
+): W {
   if (write.op === "multi") {
-    const ops = write.ops.map(withUniqueAcls);
+    const ops = write.ops.map((op) => withAcls(op, change));
     return ops.every((op, at) => op === write.ops[at]) ? write : { ...write, ops };
   }
-  if (write.op !== "create" && write.op !== "setAcl") return write;
-  const acl = write.acl && uniqueItems(write.acl);
+  if (!("acl" in write)) return write;
+  const acl = write.acl && change(write.acl);
   const plain = acl === write.acl ? write : { ...write, acl };
-  if (write.op === "create" || write.defaultAcl == null) return plain;
-  const defaultAcl = uniqueItems(write.defaultAcl);
+  if (write.op !== "setAcl" || write.defaultAcl == null) return plain;
+  const defaultAcl = change(write.defaultAcl);
   return defaultAcl === write.defaultAcl ? plain : { ...plain, defaultAcl };
 }

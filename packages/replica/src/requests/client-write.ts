@@ -22,7 +22,6 @@ import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
 import type { SchemaChecks } from "./schema-checks.ts";
 import type { WriteCheck } from "./write-check.ts";
-import { withSchemas } from "./write-txns.ts";
 
 export interface WriteHost {
   readonly audit: Audit | null;
@@ -155,8 +154,8 @@ export class ClientWrite implements PendingTxn {
   renew(): boolean {
     const outcome = this.#check?.run();
     if (outcome === null) return false;
-    if (outcome !== undefined && "schemas" in outcome)
-      this.txn = withSchemas(this.txn, outcome.schemas);
+    if (outcome !== undefined && "schemas" in outcome && outcome.schemas !== null)
+      this.txn = { ...this.txn, schemas: outcome.schemas };
     this.#check = null;
     return true;
   }

@@ -13,7 +13,7 @@
  */
 
 import { closeCode, identityText } from "@copse/protocol";
-import type { Identities, Proof } from "@copse/tree";
+import type { Identities, Proof, Tree } from "@copse/tree";
 import { txnFormat } from "@copse/tree/internal";
 import type { Agenda } from "../agenda.ts";
 import type { Connection } from "../connections/connection.ts";
@@ -26,12 +26,12 @@ import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
-import { type CrashFormatState, formatOfCrash } from "./crash-format.ts";
 import type { GracePeriods } from "./grace-periods.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 import { isShutOut, lacksRules, noRules } from "./rules-gate.ts";
 
-export interface IdentityExpiryState extends CrashFormatState {
+export interface IdentityExpiryState {
+  readonly tree: Tree;
   readonly agenda: Agenda;
   readonly tally: Tally;
   readonly clock: Clock;
@@ -178,8 +178,7 @@ export class IdentityExpiry {
     for (const [session, proposedAt] of this.#evicted) {
       if (now - proposedAt < patienceMs) continue;
       this.#evicted.set(session, now);
-      const { format = txnFormat.identities } = formatOfCrash(this.#state, session);
-      proposals.add({ kind: "evict", session, format }, nothing, isStillDue);
+      proposals.add({ kind: "evict", session, format: txnFormat.jobNotes }, nothing, isStillDue);
     }
   }
 

@@ -41,12 +41,6 @@ export function policyOf(value: Value | null, mayHaveSchema = true): Policy | nu
   return { ...defaults, ...given };
 }
 
-/** A value that is too long to be a policy is not parsed, because any client may send one. */
-export function hasSchema(value: Value | null): boolean {
-  const given = value === null || value.json.length > schemaUnitsMax ? null : documentIn(value);
-  return typeof given === "object" && given !== null && Object.hasOwn(given, "schema");
-}
-
 export function policyPath(path: string): string {
   return path === "/" ? historyRoot : historyRoot + path;
 }
