@@ -44,7 +44,7 @@ import {
   startZooKeeper,
 } from "./systems.js";
 import { runWire } from "./wire.js";
-import { measureJobs, measureLocks } from "./workers.js";
+import { measureGroups, measureJobs, measureLocks } from "./workers.js";
 import { loopback, zones } from "./zones.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -205,6 +205,7 @@ for (const members of [1, 3]) await compare(members, columns);
 for (const [name, measure] of Object.entries({
   locks: measureLocks,
   jobs: measureJobs,
+  groups: measureGroups,
   services: measureServices,
   holders: measureHolders,
 })) {

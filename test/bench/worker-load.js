@@ -105,6 +105,29 @@ const kinds = {
       (run, concurrency) => jobs.work(run, { concurrency }),
     );
   },
+  "workQueue, 1 000 groups": () => inGroups(1_000),
+  "workQueue, 10 000 groups": () => inGroups(10_000),
+  async "workQueue, groups behind 100 000 jobs of a busy group"() {
+    const jobs = groupedQueue(await hub());
+    for (let batch = 0; batch < 200; batch++)
+      await Promise.all(Array.from({ length: 500 }, () => jobs.put(data(), { group: "busy" })));
+    await jobs.take();
+    return inGroups(1_000);
+  },
+  "GroupMQ, 1 000 groups"() {
+    const load = peerLibraries();
+    const [Redis, { Queue, Worker }] = [load("ioredis"), load("groupmq")];
+    const redis = new Redis(ports[0], "127.0.0.1", { maxRetriesPerRequest: null });
+    const queue = new Queue({ redis, namespace: `bench-${process.pid}` });
+    return flowing(
+      () => queue.add({ groupId: `tenant-${keys++ % 1_000}`, data: data() }),
+      (handler, concurrency) => {
+        const worker = new Worker({ queue, concurrency, handler });
+        void worker.run();
+        return worker;
+      },
+    );
+  },
   BullMQ() {
     const { put, work } = bullQueue();
     return flowing(put, work);
@@ -117,6 +140,18 @@ const kinds = {
 
 const bulkSize = 1_000;
 const backlogSize = 10_000;
+
+function groupedQueue(copse) {
+  return workQueue(copse, `/jobs/groups-${process.pid}`, { jobsMax: Number.POSITIVE_INFINITY });
+}
+
+async function inGroups(count) {
+  const jobs = groupedQueue(await hub());
+  return flowing(
+    () => jobs.put(data(), { group: `tenant-${keys++ % count}` }),
+    (run, concurrency) => jobs.work(run, { concurrency }),
+  );
+}
 
 async function ownQueue() {
   const path = `/jobs/bench-${process.pid}`;

@@ -124,6 +124,27 @@ async function leaderFirst(hub) {
   return { ...hub, ports: [leader, ...hub.ports.filter((port) => port !== leader)] };
 }
 
+export async function measureGroups(options) {
+  const kinds = [
+    "",
+    ", 1 000 groups",
+    ", 10 000 groups",
+    ", groups behind 100 000 jobs of a busy group",
+  ];
+  return withServers({ ...options, hasEarlier: false }, 1, 1, async (hub, redis) => {
+    const loads = [
+      ...kinds.map((kind) => [`workQueue${kind}`, hub]),
+      ["GroupMQ, 1 000 groups", redis],
+    ].filter(isStarted);
+    const results = await compare(loads, [16], options);
+    const lines = results.map(([result], at) => [titleOf(loads[at]), ...rateAndCpu(result)]);
+    return [
+      ["jobs on one server, 16 loops", "a second", "µs of the server", "µs of the client"],
+      ...lines,
+    ];
+  });
+}
+
 export async function measureJobs(options) {
   const lines = [["jobs", "servers", "loops", "a second", "µs of servers", "µs of the client"]];
   for (const members of [3, 1])

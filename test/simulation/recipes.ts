@@ -393,10 +393,12 @@ class Run {
     for (let number = 0; number < jobsOfEach; number++) {
       this.#put++;
       const delay = number === 1 ? { delayMs: 300 } : {};
-      await queue.put(`job ${this.#put}`, delay).catch(() => this.#unknown++);
+      // A worker of the previous release puts no group, but it must obey them.
+      const group = build.workQueue === workQueue && number % 2 === 1 ? { group: "tenant" } : {};
+      await queue.put(`job ${this.#put}`, { ...delay, ...group }).catch(() => this.#unknown++);
     }
     const finish = async (job: Job, giveBack: () => unknown): Promise<void> => {
-      const leave = this.#grant(job.path, 1, job, true);
+      const leave = this.#grant(job.path.endsWith("+tenant") ? "a group" : job.path, 1, job, true);
       await this.#pause(1, this.#random.chance(0.1) ? 5_000 : 200);
       leave();
       if (!this.#isOver && this.#random.chance(0.6)) return void (await giveBack());

@@ -10,6 +10,7 @@ const packages = [
   "redlock@5.0.0-beta.2",
   "ioredis@5.11.1",
   "bullmq@6.9.0",
+  "groupmq@1.1.0",
   "@verrou/core@0.5.2",
   "pg@8.23.1",
   "node-zookeeper-client@1.1.3",

@@ -24,9 +24,11 @@ export {
   type JobNote,
   jobErrorName,
   jobFailureIn,
+  jobGroupIn,
   jobNumberIn,
-  keySuffix,
-  keySuffixIn,
+  jobSuffix,
+  jobSuffixIn,
+  suffixParts,
 } from "./layouts/jobs.ts";
 export * from "./layouts/limit-settings.ts";
 export { isNestedTooDeeply } from "./layouts/nesting.ts";

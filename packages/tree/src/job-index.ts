@@ -3,39 +3,43 @@
  * that are running or delayed.
  *
  * A job's state follows from the znode with its name in `leases`. An ephemeral there is a worker's
- * lease. A TTL znode is a *delay*, whose expiry is the job's earliest start. Released workers skip
- * every name in `leases`, so they respect a delay without knowing it.
+ * lease. A TTL znode is a *delay*, whose expiry is the job's earliest start.
  *
  * Invariants:
  * - The index follows from stats and notes alone, never from the order of changes. So snapshots do
  *   not contain it, and all members choose the same job.
- * - Each job is in exactly one list.
+ * - Each job is in exactly one list. A delayed job joins its group only when it is due, which each
+ *   take checks first, so no choice depends on when a member has moved it.
  */
 
 import { sequenceSuffix } from "@copse/protocol";
 import { folderName, type JobState, jobPrefix } from "@copse/protocol/internal";
-import { keySuffixIn } from "@copse/protocol/layouts";
+import { jobSuffixIn, suffixParts } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
+import { txnFormat } from "./formats.ts";
+import { JobGroups, type JobList, jobRank } from "./job-groups.ts";
 import { jobNotedBy, noteOf } from "./note-znodes.ts";
 import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
 
-type JobList = SortedList<Znode, Znode>;
 type JobRange = readonly [list: JobList, from: number, to: number];
 
 /** Workers treat all jobs with this many interruptions or more alike. */
 const interruptionsMax = 2;
 /** In each list, the jobs that a take passes over because its worker may not have them. */
 const skippedMax = 100;
+/** A key has a running job and its replacement. Only a plain create can give it more jobs. */
+const twinsMax = 2;
 
 export class QueueJobs {
   /** False for the order and the interruptions of format 16, which has no notes. */
   readonly usesNotes: boolean;
+  readonly usesGroups: boolean;
   /** The name by which a retried job is sorted. */
   readonly #places: Map<Znode, string> = new Map();
-  /** By the suffix of their names. Only a plain create can give two jobs one key. */
+  /** By their keys, and then by their names. */
   readonly #keyed: SortedList<Znode> = new SortedList((key, job) =>
-    compareText(key, keyOrderOf(job)),
+    compareText(key, this.#keyOrderOf(job)),
   );
   readonly #dueAt: Map<Znode, number> = new Map();
   readonly #wasDueAt: WeakMap<Znode, number> = new WeakMap();
@@ -44,13 +48,17 @@ export class QueueJobs {
   readonly #retrying: readonly JobList[] = byInterruptions(() => this.#listByTime());
   /** Delayed before their first attempt. */
   readonly #scheduled: JobList = this.#listByTime();
+  /** The same for jobs with a group, which they have yet to join. */
+  readonly #deferred: JobList = this.#listByTime();
+  readonly #groups: JobGroups = new JobGroups((one, other) => this.#compare(one, other));
   readonly #running: JobList = this.#listByPlace();
-  /** A worker without `delayJob` keeps its lease during the delay, and writes the error into it. */
+  /** A worker whose `delayJob` was refused keeps its lease, and writes the error into it. */
   readonly #postponed: JobList = this.#listByPlace();
-  readonly #timed: readonly JobList[] = [...this.#retrying, this.#scheduled];
+  readonly #timed: readonly JobList[] = [...this.#retrying, this.#scheduled, this.#deferred];
   readonly #untimed: readonly JobList[] = [this.#running, ...this.#free, this.#postponed];
 
-  constructor(usesNotes: boolean) {
+  constructor(usesNotes: boolean, usesGroups: boolean) {
+    this.usesGroups = usesGroups;
     this.usesNotes = usesNotes;
   }
 
@@ -59,9 +67,28 @@ export class QueueJobs {
     return Math.max(0, Math.min(interruptionsMax, job.version, count));
   }
 
-  withKey(suffix: string): Znode | undefined {
-    const [job] = this.#keyed.copyAfter(`${suffix}/`, 1);
-    return job !== undefined && keySuffixIn(job.name) === suffix ? job : undefined;
+  /** The jobs with the key of this suffix, by their names. */
+  withKey(suffix: string): Znode[] {
+    const key = this.#keyIn(suffix);
+    const found = this.#keyed.copyAfter(`${key}/`, this.usesGroups ? twinsMax : 1);
+    return found.filter(({ name }) => this.#keyIn(jobSuffixIn(name)) === key);
+  }
+
+  countBehind(job: Znode): number {
+    return this.#groups.countBeside(job);
+  }
+
+  /** Lets the delayed jobs that are due join their groups. @param now the state's time */
+  admitDue(now: number): void {
+    for (let job = this.#deferred.first; job && this.#isDue(job, now); job = this.#deferred.first) {
+      this.#deferred.delete(job);
+      this.#groups.add({
+        job,
+        group: this.#groupOf(job),
+        rank: jobRank.fresh,
+        own: this.#free[0]!,
+      });
+    }
   }
 
   dueAt(job: Znode): number | undefined {
@@ -73,13 +100,16 @@ export class QueueJobs {
     return Math.max(job.ctime, this.#dueAt.get(job) ?? this.#wasDueAt.get(job) ?? 0);
   }
 
-  /** The oldest job that may start at `now`. */
+  /**
+   * The oldest job that may start at `now`. Before `admitDue`, it may have to wait for its group.
+   */
   next(
     now: number,
     interruptions: number = interruptionsMax,
     isWanted: (job: Znode) => boolean = () => true,
   ): Znode | undefined {
     let oldest = this.#firstIn(this.#scheduled, now, isWanted);
+    oldest = this.#earlier(oldest, this.#firstIn(this.#deferred, now, isWanted));
     for (let count = 0; count <= Math.min(interruptions, interruptionsMax); count++) {
       oldest = this.#earlier(oldest, this.#firstIn(this.#free[count]!, now, isWanted));
       oldest = this.#earlier(oldest, this.#firstIn(this.#retrying[count]!, now, isWanted));
@@ -128,19 +158,38 @@ export class QueueJobs {
     if (ttl > 0) this.#dueAt.set(job, lease!.mtime + ttl);
     const { place } = noteOf(job);
     if (place !== undefined) this.#places.set(job, jobPrefix + sequenceSuffix(place));
-    if (keySuffixIn(job.name) !== "") this.#keyed.insert(keyOrderOf(job), job);
-    this.#listOf(job, lease).insert(job, job);
+    if (this.#keyIn(jobSuffixIn(job.name)) !== "") this.#keyed.insert(this.#keyOrderOf(job), job);
+    const [own, group] = [this.#listOf(job, lease), this.#groupOf(job)];
+    if (group === "") own.insert(job, job);
+    else if (own === this.#scheduled) this.#deferred.insert(job, job);
+    else this.#groups.add({ job, group, rank: rankOf(job, lease), own });
   }
 
   remove(job: Znode): void {
     const dueAt = this.#dueAt.get(job);
-    for (const list of dueAt === undefined ? this.#untimed : this.#timed)
-      if (list.size > 0 && list.delete(job)) break;
+    if (!this.#groups.remove(job))
+      for (const list of dueAt === undefined ? this.#untimed : this.#timed)
+        if (list.size > 0 && list.delete(job)) break;
     this.#places.delete(job);
-    if (this.#keyed.size > 0) this.#keyed.delete(keyOrderOf(job));
+    if (this.#keyed.size > 0) this.#keyed.delete(this.#keyOrderOf(job));
     if (dueAt === undefined) return;
     this.#wasDueAt.set(job, dueAt);
     this.#dueAt.delete(job);
+  }
+
+  #keyIn(suffix: string): string {
+    return this.usesGroups ? suffixParts(suffix)[0] : suffix;
+  }
+
+  #keyOrderOf({ name }: Znode): string {
+    return `${this.#keyIn(jobSuffixIn(name))}/${name}`;
+  }
+
+  /** Without a group, a key counts as one, so that a replacement waits for the running job. */
+  #groupOf({ name }: Znode): string {
+    if (!this.usesGroups) return "";
+    const [key, group] = suffixParts(jobSuffixIn(name));
+    return group || key;
   }
 
   #listOf(job: Znode, lease: Znode | undefined): JobList {
@@ -170,13 +219,17 @@ export class QueueJobs {
     const later = (list: JobList): JobRange => [list, dueIn(list), list.size];
     switch (state) {
       case "waiting":
-        return [...this.#timed.map(due), ...this.#free.map(whole).reverse()];
+        return [
+          ...this.#timed.map(due),
+          ...this.#free.map(whole).reverse(),
+          whole(this.#groups.blocked),
+        ];
       case "running":
         return [whole(this.#running)];
       case "retrying":
         return [...this.#retrying.map(later), whole(this.#postponed)];
       case "delayed":
-        return [later(this.#scheduled)];
+        return [later(this.#scheduled), later(this.#deferred)];
     }
   }
 
@@ -208,6 +261,11 @@ export class QueueJobs {
 }
 
 export class JobIndex {
+  /**
+   * Part of the state, and never false again, because a member that has not heard of the last
+   * upgrade may still propose a take in an older format.
+   */
+  usesGroups = false;
   /** By the folder `jobs`. */
   readonly #queues: WeakMap<Znode, QueueJobs> = new WeakMap();
 
@@ -217,12 +275,14 @@ export class JobIndex {
     return folder === undefined ? undefined : this.#queues.get(folder);
   }
 
-  /** For a take, whose format decides. A queue is sorted again only around an upgrade. */
-  sorted(top: Znode | undefined, usesNotes: boolean): QueueJobs | undefined {
-    const known = this.of(top);
-    if (known === undefined || known.usesNotes === usesNotes) return known;
+  /** For a txn, whose format decides. A queue is sorted again only around an upgrade. */
+  sorted(top: Znode | undefined, format: number): QueueJobs | undefined {
+    this.usesGroups ||= format >= txnFormat.jobGroups;
+    const [known, usesNotes] = [this.of(top), format >= txnFormat.jobNotes];
+    if (known === undefined) return undefined;
+    if (known.usesNotes === usesNotes && known.usesGroups === this.usesGroups) return known;
     const folder = top!.child(folderName.jobs)!;
-    this.#queues.set(folder, new QueueJobs(usesNotes));
+    this.#queues.set(folder, new QueueJobs(usesNotes, this.usesGroups));
     for (const job of folder.children?.after(null) ?? []) this.update(job);
     return this.of(top);
   }
@@ -237,17 +297,18 @@ export class JobIndex {
     const present = folder?.child(znode.name);
     const job = znode.parent === folder ? znode : present;
     if (folder === undefined || job === undefined) return;
-    const jobs = this.#queues.get(folder) ?? new QueueJobs(true);
+    const jobs = this.#queues.get(folder) ?? new QueueJobs(true, this.usesGroups);
     this.#queues.set(folder, jobs);
     jobs.remove(job);
     if (job === present) jobs.add(job, top.child(folderName.leases)?.child(job.name));
   }
 }
 
-function byInterruptions(list: () => JobList): JobList[] {
-  return Array.from({ length: interruptionsMax + 1 }, list);
+function rankOf(job: Znode, lease: Znode | undefined): number {
+  if (lease?.kind.ttl === 0) return jobRank.leased;
+  return job.version > 0 ? jobRank.begun : jobRank.fresh;
 }
 
-function keyOrderOf({ name }: Znode): string {
-  return `${keySuffixIn(name)}/${name}`;
+function byInterruptions(list: () => JobList): JobList[] {
+  return Array.from({ length: interruptionsMax + 1 }, list);
 }

@@ -9,7 +9,7 @@
  */
 import { documentIn, joinPath, literalIn, parentOf } from "@copse/protocol";
 import { folderName, jobPrefix, laneOf, type QueueLane } from "@copse/protocol/internal";
-import { cronStateBytesMax, cronStateIn, keySuffixIn } from "@copse/protocol/layouts";
+import { cronStateBytesMax, cronStateIn, jobSuffixIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
 import type { Znode } from "./znode.ts";
 
@@ -236,7 +236,7 @@ export class Queues {
   /** @param time null while a snapshot is loaded */
   add(path: string, ephemeral: Znode, time: number | null): void {
     const { name, parent } = ephemeral;
-    const key = keySuffixIn(name);
+    const key = jobSuffixIn(name);
     const [, prefix, number] = numbered.exec(name.slice(0, name.length - key.length)) ?? [];
     const lane = prefix === undefined ? null : listedLaneOf(prefix, parent!.name);
     if (lane === null || parent!.parent === null) return;

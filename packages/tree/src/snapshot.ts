@@ -59,12 +59,15 @@ const snapshotFormat = {
   saslRules: 11,
   /** Of the same release: a build without rooms would refuse their reaps. */
   rooms: 11,
+  /** Jobs wait for their groups, which a build without groups would run side by side. */
+  jobGroups: 12,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (tree.jobs.usesGroups) return snapshotFormat.jobGroups;
   if (tree.rooms > 0) return snapshotFormat.rooms;
   if (hasSaslRules(tree.find(rulesPath)?.value ?? null)) return snapshotFormat.saslRules;
   if (declaresJobNotes(tree)) return snapshotFormat.jobNotes;
@@ -336,6 +339,7 @@ export class SnapshotLoader {
       throw Object.assign(new Error(why), { name: "UnknownFormatError" });
     }
     this.#isHeadRead = true;
+    this.#tree.jobs.usesGroups = head.format >= snapshotFormat.jobGroups;
     this.#tree.zxid = head.zxid;
     this.#tree.index = head.index;
     this.#tree.time = head.time;

@@ -6,6 +6,7 @@ import type { ClientBuild } from "../../support/previous-client.ts";
 import { pathsIn } from "../../support/worker-clients.ts";
 import { adapters } from "../under-failure/adapters.ts";
 import { AppProcess, Rig } from "../under-failure/rig.ts";
+import { GroupsModel } from "./groups.ts";
 import { cartsModel, cronModel, electionModel, leadModel, ownersModel } from "./holders.ts";
 import { JobsModel } from "./jobs.ts";
 import { locksModel } from "./locks.ts";
@@ -31,7 +32,7 @@ export interface Outcome {
 export async function run(
   program: Program,
   build: ClientBuild,
-  { finishes = true, released = build } = {},
+  { finishes = true, released = build, hasGroups = false } = {},
 ): Promise<Outcome> {
   const members = program.steps.some((step) => step.do === "change the leader") ? 3 : 1;
   const bare = { name: "bare", start: () => ({ works: async () => true, close: async () => {} }) };
@@ -41,9 +42,13 @@ export async function run(
   await rig.prepare();
   const jobs = new JobsModel(stage);
   const logged = vi.spyOn(console, "error").mockImplementation((line) => jobs.logged(String(line)));
-  onTestFinished(() => logged.mockRestore());
+  // A stop that waits for a job says so.
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => {
+    for (const spy of [logged, warned]) spy.mockRestore();
+  });
   const models = [
-    jobs,
+    hasGroups ? new GroupsModel(stage, released) : jobs,
     owners && (await ownersModel(stage, owners)),
     cron && cronModel(stage, cron),
     election && electionModel(stage, election),

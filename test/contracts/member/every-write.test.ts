@@ -206,6 +206,7 @@ it("the record has each op that the release wrote", () => {
     "delayJob",
     "retryJob",
     "putUniqueJob",
+    "addJob",
     "returnJob",
     "startJob",
   ]);

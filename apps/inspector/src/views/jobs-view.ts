@@ -13,7 +13,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { type QueueRow, queueAt } from "../model/queues.ts";
-import { znodeLink } from "../parts/names.ts";
+import { sessionLink, znodeLink } from "../parts/names.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
@@ -27,6 +27,7 @@ const groupsMax = 5;
 const dataBytesMax = 4_096;
 const cellUnitsMax = 200;
 const pauseMs = 2_000;
+const runningColumns = ["Worker", "Age", "Group", "Waiting behind it"];
 
 interface JobRow {
   readonly name: string;
@@ -35,6 +36,10 @@ interface JobRow {
   readonly bytes: number;
   readonly dueAt?: number;
   readonly error?: string;
+  readonly group?: string;
+  readonly session?: string;
+  readonly since?: number;
+  readonly behind?: number;
 }
 
 interface JobPage {
@@ -142,7 +147,12 @@ export class JobsView extends PageElement {
           ? html`<p class="empty">No jobs to show.</p>`
           : table(
               `${title} in ${this.path}`,
-              ["Job", "Data", "Attempts", "Time", "Error", ""],
+              [
+                "Job",
+                "Data",
+                "Attempts",
+                ...(state === "running" ? runningColumns : ["Time", "Error", ""]),
+              ],
               repeat(
                 jobs,
                 ({ name }) => name,
@@ -155,13 +165,25 @@ export class JobsView extends PageElement {
   }
 
   #row(job: JobRow): Markup {
-    const { name, bytes, attempts, time, dueAt = 0, error } = job;
+    const { name, bytes, attempts } = job;
     return html`<tr><td>${znodeLink(this.#pathOf(job), name)}</td>
       <td class="words mono">${this.#data.get(name)?.slice(0, cellUnitsMax) ?? bytesOf(bytes)}</td>
       <td>${countOf(attempts, "attempt")}</td>
-      <td>${dueAt > hubTime() ? `in ${spanOf(dueAt - hubTime())}` : `${ageOf(time)} ago`}</td>
+      ${this.state === "running" ? this.#runningCells(job) : this.#idleCells(job)}</tr>`;
+  }
+
+  #runningCells({ session, time, since = time, group, behind = 0 }: JobRow): Markup {
+    return html`<td>${session === undefined ? nothing : sessionLink(this.model, session)}</td>
+      <td>${ageOf(since)}</td>
+      <td class="words">${group?.slice(0, cellUnitsMax) ?? nothing}</td>
+      <td>${behind === 0 ? nothing : `${countOf(behind, "job")} behind`}</td>`;
+  }
+
+  #idleCells(job: JobRow): Markup {
+    const { name, time, dueAt = 0, error } = job;
+    return html`<td>${dueAt > hubTime() ? `in ${spanOf(dueAt - hubTime())}` : `${ageOf(time)} ago`}</td>
       <td class="words">${error?.slice(0, cellUnitsMax) ?? nothing}</td>
-      <td class="action">${this.#buttons("", ` ${name}`, async () => [job])}</td></tr>`;
+      <td class="action">${this.#buttons("", ` ${name}`, async () => [job])}</td>`;
   }
 
   #buttons(words: string, unseen: string, list: () => Promise<readonly JobRow[]>): Markup {

@@ -170,6 +170,7 @@ const checks: Readonly<
   putJob: hasPath,
   putDelayedJob: hasPath,
   putUniqueJob: hasPath,
+  addJob: hasPath,
   takeJob: isPlaceOrNone,
   failJob: hasPath,
   retryJob: hasPath,

@@ -16,14 +16,41 @@ export function jobFailureIn(value: unknown): JobFailure {
   return { error: typeof error === "string" ? error : undefined, attempts: countIn(attempts) };
 }
 
-/** A job has its key in its name, so the key lasts exactly as long as the job. */
-export function keySuffix(key: string): string {
-  return `@${encodeURIComponent(key)}`;
+/**
+ * A job has its key and its group in its name, as `@KEY+GROUP`. So they last exactly as long as the
+ * job, and go wherever it is moved or copied. The encoding leaves no `+` in either of them.
+ */
+export function jobSuffix({
+  key,
+  group = null,
+}: {
+  readonly key: string | null;
+  readonly group?: string | null;
+}): string {
+  if (group !== null) return `@${encodeURIComponent(key ?? "")}+${encodeURIComponent(group)}`;
+  return key === null ? "" : `@${encodeURIComponent(key)}`;
 }
 
-/** Empty for a job without a key. */
-export function keySuffixIn(name: string): string {
+/** Empty for a job without a key and a group. */
+export function jobSuffixIn(name: string): string {
   return name.includes("@") ? (/^job-\d{10}[\d-]*(@.+)$/.exec(name)?.[1] ?? "") : "";
+}
+
+/** Splits a suffix into `@KEY` and `+GROUP`. A missing part is empty. */
+export function suffixParts(suffix: string): readonly [key: string, group: string] {
+  const at = suffix.indexOf("+");
+  return at < 0 ? [suffix, ""] : [at === 1 ? "" : suffix.slice(0, at), suffix.slice(at)];
+}
+
+/** Undefined for a job without a group. */
+export function jobGroupIn(name: string): string | undefined {
+  const encoded = suffixParts(jobSuffixIn(name))[1].slice(1);
+  try {
+    return decodeURIComponent(encoded) || undefined;
+  } catch {
+    // A plain create may have given the job any name.
+    return encoded;
+  }
 }
 
 /** Undefined unless a folder's counter could have given the name. */

@@ -44,6 +44,7 @@ interface FieldsByOp {
   putJob: PutBody;
   putDelayedJob: PutBody & NumberFields<"delayMs">;
   putUniqueJob: PutBody & NumberFields<"delayMs"> & TextFields<"key">;
+  addJob: PutBody & Omissible<NumberFields<"delayMs"> & TextFields<"key" | "group" | "ifExists">>;
   takeJob: AtPath<AclBody & FlagFields<"wait"> & NumberFields<"interruptionsMax" | "trialAt">>;
   startJob: JobBody;
   retryJob: JobBody;

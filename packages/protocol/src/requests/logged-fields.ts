@@ -43,6 +43,7 @@ interface LoggedFields {
   putJob: PutField;
   putDelayedJob: PutField | "delayMs";
   putUniqueJob: PutField | "delayMs" | "key";
+  addJob: PutField | "delayMs" | "key" | "group" | "ifExists";
   takeJob: "path" | "acl" | "waits" | "interruptionsMax" | "trialAt";
   failJob: JobField | "error";
   delayJob: JobField | "error" | "delayMs";

@@ -186,6 +186,7 @@ export const writeCodecs: {
   delayJob: ofQueues,
   retryJob: ofQueues,
   putUniqueJob: ofQueues,
+  addJob: ofQueues,
   returnJob: ofQueues,
   startJob: ofQueues,
 };

@@ -85,6 +85,7 @@ const basicOps: Partial<Record<WriteTxn["write"]["op"], string>> = {
   putJob: "create",
   putDelayedJob: "create",
   putUniqueJob: "create",
+  addJob: "create",
   takeJob: "multi",
   retryJob: "multi",
 };

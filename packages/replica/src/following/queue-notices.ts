@@ -115,11 +115,16 @@ export class QueueNotices {
   applied({ left, changes, author, hasEvicted }: TxnResult): void {
     if (left !== undefined) this.#placesLeft(left, hasEvicted ? undefined : author?.id);
     if (this.#state.watches.size === 0) return;
+    let woken = "";
     for (const { kind, path } of changes) {
       if (kind !== "deleted" && kind !== "created") continue;
       const folder = parentOf(path);
-      if (nameOf(folder) === (kind === "deleted" ? folderName.leases : folderName.jobs))
-        this.#wake(parentOf(folder), firstWave);
+      const name = nameOf(folder);
+      if (name !== folderName.jobs && (name !== folderName.leases || kind === "created")) continue;
+      // A finished job and its lease go together, and free the next job of one group at most.
+      if (kind === "deleted" && woken === parentOf(folder)) continue;
+      woken = parentOf(folder);
+      this.#wake(woken, firstWave);
     }
   }
 

@@ -15,7 +15,7 @@ import {
   textOf,
 } from "@copse/protocol";
 import { folderName, jobErrorName, type ShownJob } from "@copse/protocol/internal";
-import { errorPatternOf, jobFailureIn } from "@copse/protocol/layouts";
+import { errorPatternOf, jobFailureIn, jobGroupIn } from "@copse/protocol/layouts";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { queueCounts } from "../figures/queue-counts.ts";
 import { pageItemsMax } from "./inspection.ts";
@@ -37,7 +37,7 @@ export function jobsPage(
     errors,
     groupsSimilar,
   }: Extract<Read, { readonly op: "jobs" }>,
-  { visibility, caller, inspected, replies }: Reader,
+  { visibility, caller, inspected, replies, isAdmin }: Reader,
 ): Fields | Refusal {
   const mayRead = (znode: Znode): boolean => visibility.mayRead(pathOf(znode), znode.acl, caller);
   const top = tree.find(path);
@@ -72,6 +72,12 @@ export function jobsPage(
     const value = note && note.dataLength <= noteBytesMax && mayRead(note) ? note.value : null;
     bytes += job.name.length + (value?.bytes ?? 0);
     const shown = shownJob(job, value && documentIn(value), queue?.dueAt(job));
+    if (state === "running" && note?.kind.owner != null && mayRead(note)) {
+      const session = note.kind.owner;
+      const client = isAdmin ? inspected.sessions.nameOf(session) : "";
+      const behind = queue!.countBehind(job);
+      Object.assign(shown, { session, since: note.ctime, behind }, client !== "" && { client });
+    }
     const isSearched = wanted !== "" && job.value !== null && job.dataLength <= noteBytesMax;
     if (isSearched) bytes += job.dataLength;
     const texts = [job.name, shown.error, isSearched ? textOf(job.value!) : null];
@@ -90,7 +96,9 @@ export function jobsPage(
 
 function shownJob(job: Znode, note: unknown, dueAt: number | undefined): ShownJob {
   const { error, attempts = job.version } = jobFailureIn(note);
+  const group = jobGroupIn(job.name);
   return {
+    ...(group === undefined ? {} : { group }),
     name: job.name,
     time: job.mtime,
     attempts,

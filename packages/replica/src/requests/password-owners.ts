@@ -1,6 +1,7 @@
 /**
- * Without a SASL login, `auth` in an ACL means a writer's passwords and not its certificate, because
- * programs often share a certificate. The tree would name both, so the proposer names the owners.
+ * Without a SASL login, `auth` in an ACL means a writer's passwords and not its certificate,
+ * because programs often share a certificate. The tree would name both, so the proposer names the
+ * owners.
  */
 import { type AclItem, type Write, withAcls } from "@copse/protocol";
 import type { Caller } from "@copse/tree";

@@ -26,7 +26,7 @@ import {
   type ReturnJob,
   type StartJob,
 } from "@copse/protocol/internal";
-import { forgivenStopsMax, jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
+import { forgivenStopsMax, jobNumberIn, jobSuffixIn } from "@copse/protocol/layouts";
 import { type Caller, open } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import { notesKeyOf } from "../creators.ts";
@@ -157,7 +157,7 @@ export function failJob(
     if (work.format < txnFormat.delays) return storeRenumbered(work, write, job, caller, session);
     const wanted = `${path}/${failed}/${name}`;
     const isSequential = tree.find(wanted) !== undefined;
-    const suffix = work.format >= txnFormat.jobNotes ? keySuffixIn(name) : "";
+    const suffix = work.format >= txnFormat.jobNotes ? jobSuffixIn(name) : "";
     const numbered = `${wanted.slice(0, wanted.length - suffix.length)}-`;
     const copy = createOf(isSequential ? numbered : wanted, {
       value: job.value,
@@ -245,8 +245,8 @@ export function retryJob(
   const job = work.tree.find(at)!;
   const usesNotes = work.format >= txnFormat.jobNotes;
   const create = retryCreatesOf(work.tree, write, caller, usesNotes)[0]!;
-  const suffix = usesNotes ? keySuffixIn(write.name) : "";
-  if (suffix !== "" && work.tree.jobs.of(job.parent!.parent!)?.withKey(suffix))
+  const suffix = usesNotes ? jobSuffixIn(write.name) : "";
+  if (suffix !== "" && work.tree.jobs.sorted(job.parent!.parent!, work.format)?.withKey(suffix)[0])
     return refuse("NODE_EXISTS", "a job with its key is in the queue", at);
   // Data that has changed since the member checked it must be checked again.
   if (job.mzxid > (work.schemas?.zxid ?? job.mzxid)) work.schemas = null;
@@ -307,11 +307,11 @@ function checkOf(path: string): SingleWrite {
   return { op: "check", path, version: -1 };
 }
 
-function deleteOf(path: string): SingleWrite {
+export function deleteOf(path: string): SingleWrite {
   return { op: "delete", path, version: -1, isRecursive: false };
 }
 
-function runAll(
+export function runAll(
   work: Work,
   writes: readonly SingleWrite[],
   caller: Caller,

@@ -1,18 +1,15 @@
 /**
- * Puts and takes the jobs of a work queue (SPEC.md, part L). A job is a child of `jobs`, and its
+ * Takes the jobs of a work queue (SPEC.md, part L). A job is a child of `jobs`, and its
  * lease the ephemeral with the same name in `leases`.
  *
  * Invariants:
- * - The znodes are those that released clients use, so old and new workers share a queue. The
- *   version of a job counts its attempts.
+ * - The version of a job counts its attempts.
  * - A full quota never keeps a queue from draining. What is exempt is bounded by the jobs, which
  *   the quota has admitted: one lease, delay or error for each.
  */
 import {
-  type Create,
   type Guard,
   isRefusal,
-  isSameValue,
   joinPath,
   nameOf,
   parentOf,
@@ -21,26 +18,16 @@ import {
   type SingleWrite,
   type WriteResult,
 } from "@copse/protocol";
-import {
-  type AnyPut,
-  folderName,
-  jobPrefix,
-  type QueueResults,
-  type TakeJob,
-} from "@copse/protocol/internal";
-import { keySuffix } from "@copse/protocol/layouts";
+import { folderName, type QueueResults, type TakeJob } from "@copse/protocol/internal";
 import type { Caller } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
-import { mayWrite } from "../access/single-write.ts";
 import { txnFormat } from "../formats.ts";
-import { namesake } from "../job-znodes.ts";
 import { noteOf } from "../note-znodes.ts";
 import { besides } from "../queues.ts";
 import type { Tree } from "../tree.ts";
-import { persistent, type Znode } from "../znode.ts";
+import type { Znode } from "../znode.ts";
 import { exempt } from "./create-mode.ts";
-import { aclOf, createDelay } from "./job-failures.ts";
-import { roomRefusal } from "./job-room.ts";
+import { aclOf } from "./job-failures.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
 
@@ -51,57 +38,9 @@ type TakenJob = {
   -readonly [Field in keyof QueueResults["takeJob"]]: QueueResults["takeJob"][Field];
 };
 
-export function jobCreateOf({ path, value, acl }: AnyPut): Create {
-  return createOf(`${path}/${jobs}/${jobPrefix}`, { value, acl, isSequential: true });
-}
-
 /** For the audit log. It needs no room, so it also passes when memory is short. */
 export function jobsCheckOf({ path }: Pick<TakeJob, "path">): SingleWrite {
   return { op: "check", path: `${path}/${jobs}`, version: -1 };
-}
-
-export function putJob(
-  work: Work,
-  write: AnyPut,
-  caller: Caller,
-  session: string,
-): WriteResult | Refusal {
-  const { path, jobsMax } = write;
-  const create = jobCreateOf(write);
-  const suffix = write.op === "putUniqueJob" ? keySuffix(write.key) : "";
-  const twin = suffix === "" ? undefined : work.tree.jobs.of(work.tree.find(path))?.withKey(suffix);
-  if (twin !== undefined) {
-    if (!mayWrite(work.tree, create, caller)) return noAuth("create", create.path);
-    const at = `${path}/${jobs}/${twin.name}`;
-    return work.format < txnFormat.keyedData || isSameValue(twin.value, write.value)
-      ? { path: at }
-      : refuse(
-          "NODE_EXISTS",
-          "a job with this key has other data: cancel it, or use another key",
-          at,
-        );
-  }
-  const size = work.tree.find(parentOf(create.path))?.numChildren ?? 0;
-  if (jobsMax !== null && size >= jobsMax && mayWrite(work.tree, create, caller))
-    return refuse(
-      "QUOTA_EXCEEDED",
-      `the queue is full: ${jobsMax} jobs are waiting or running`,
-      path,
-    );
-  const full = work.format >= txnFormat.delays ? roomRefusal(work, write) : null;
-  if (full !== null && mayWrite(work.tree, create, caller)) return full;
-  const put = (): WriteResult | Refusal => {
-    const created = createOwned(work, create, caller, session, { suffix });
-    if (isRefusal(created)) return created;
-    const result = { path: created.path! };
-    const job = work.tree.find(result.path)!;
-    // An older format has left the lease or the delay of a deleted job with this name.
-    const stale = work.format >= txnFormat.jobNotes ? namesake(job, leases) : undefined;
-    if (stale?.kind !== persistent) work.evict(stale);
-    if (write.op === "putJob") return result;
-    return createDelay(work, write, job, null, caller, session) ?? result;
-  };
-  return write.op === "putJob" ? put() : allOrNothing(work, put);
 }
 
 export function takeJob(
@@ -117,7 +56,7 @@ export function takeJob(
   const folderAcl = missing.length === 0 ? znode.acl : tree.acls.inherited(znode.acl);
   if (!permits(tree, "read", folder, folderAcl, caller)) return noAuth("read", folder);
   const top = missing.length === 0 ? znode.parent! : undefined;
-  const queue = tree.jobs.sorted(top, work.format >= txnFormat.jobNotes);
+  const queue = tree.jobs.sorted(top, work.format);
   if (top === undefined || queue === undefined) return {};
   let denial: Refusal | null = null;
   const isAllowed = ({ name, acl }: Znode): boolean => {
@@ -132,6 +71,7 @@ export function takeJob(
     if (first === undefined || !isAllowed(first)) return denial ?? {};
     return lease(work, write, first, caller, session);
   }
+  queue.admitDue(tree.time);
   const job = queue.next(tree.time, interruptionsMax ?? undefined, isAllowed);
   const interruptions = job === undefined ? 0 : queue.interruptionsOf(job);
   const returns = job !== undefined && queue.usesNotes ? (noteOf(job).returns ?? 0) : 0;
@@ -175,21 +115,14 @@ function lease(
     const create = createOf(own, { acl, isEphemeral: true });
     const created = createOwned(work, create, caller, session, { ...exempt, origin });
     if (isRefusal(created)) return created;
-    // Released workers count attempts by the version, so it rises only when this one begins.
+    // The version counts attempts, so it rises only when this attempt begins.
     if (reserves) return { path: at, czxid: work.zxid, attempt: job.version + 1, reserved: true };
     return { path: at, czxid: work.zxid, attempt: work.setValue(at, job, job.value).version };
   };
   return delay === undefined ? take() : allOrNothing(work, take);
 }
 
-export function isLeasePath(path: string): boolean {
-  return path.includes(`/${leases}/${jobPrefix}`);
-}
-
-/**
- * A released worker that gives up a `take` deletes the lease that it may have created, guarded only
- * by the takers' lock. Workers with `takeJob` do not pass that lock, so the lease may be theirs.
- */
+/** Only stored entries need it: their workers took jobs under a lock in `takers`. */
 export function foreignLeaseRefusal(
   tree: Tree,
   lease: string,

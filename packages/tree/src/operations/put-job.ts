@@ -1,0 +1,114 @@
+/**
+ * Puts a job into a work queue (SPEC.md, L20 and L26).
+ *
+ * Invariant: a key has one job. Only a replacement of a running job adds a second job, which waits
+ * for the first.
+ */
+import {
+  type Create,
+  isRefusal,
+  isSameValue,
+  parentOf,
+  type Refusal,
+  refuse,
+  type WriteResult,
+} from "@copse/protocol";
+import { type AnyPut, folderName, jobPrefix } from "@copse/protocol/internal";
+import { jobSuffix } from "@copse/protocol/layouts";
+import type { Caller } from "../access/acl.ts";
+import { mayWrite } from "../access/single-write.ts";
+import { txnFormat } from "../formats.ts";
+import { namesake } from "../job-znodes.ts";
+import { pathOf, persistent, type Znode } from "../znode.ts";
+import { createDelay, deleteOf, runAll } from "./job-failures.ts";
+import { roomRefusal } from "./job-room.ts";
+import { allOrNothing, createOf, createOwned } from "./owned.ts";
+import type { Work } from "./work.ts";
+
+const { jobs, leases } = folderName;
+
+interface JobPut {
+  readonly write: AnyPut;
+  readonly create: Create;
+  /** The part of the job's name after its number. */
+  readonly suffix: string;
+  readonly caller: Caller;
+  readonly session: string;
+}
+
+export function jobCreateOf({ path, value, acl }: AnyPut): Create {
+  return createOf(`${path}/${jobs}/${jobPrefix}`, { value, acl, isSequential: true });
+}
+
+export function putJob(
+  work: Work,
+  write: AnyPut,
+  caller: Caller,
+  session: string,
+): WriteResult | Refusal {
+  const { tree } = work;
+  const suffix = "key" in write ? jobSuffix(write) : "";
+  const put = { write, create: jobCreateOf(write), suffix, caller, session };
+  const queue = suffix === "" ? undefined : tree.jobs.sorted(tree.find(write.path), work.format);
+  const twins = queue?.withKey(suffix) ?? [];
+  if (twins.length === 0) return add(work, put);
+  if (!mayWrite(tree, put.create, caller))
+    return refuse("NO_AUTH", "needs the permission to create", put.create.path);
+  const twin = twins.at(-1)!;
+  const path = pathOf(twin);
+  const ifExists = write.op === "addJob" ? write.ifExists : "fail";
+  if (ifExists === "keep" || work.format < txnFormat.keyedData) return { path };
+  if (!twin.name.endsWith(suffix))
+    return refuse("NODE_EXISTS", "a job with this key has another group", path);
+  if (ifExists === "replace") return replace(work, put, twins);
+  return isSameValue(twin.value, write.value)
+    ? { path }
+    : refuse(
+        "NODE_EXISTS",
+        "a job with this key has other data: cancel it, or use another key",
+        path,
+      );
+}
+
+function add(work: Work, put: JobPut): WriteResult | Refusal {
+  const { write, create, caller } = put;
+  const { path, jobsMax } = write;
+  const size = work.tree.find(parentOf(create.path))?.numChildren ?? 0;
+  if (jobsMax !== null && size >= jobsMax && mayWrite(work.tree, create, caller))
+    return refuse(
+      "QUOTA_EXCEEDED",
+      `the queue is full: ${jobsMax} jobs are waiting or running`,
+      path,
+    );
+  const full = work.format >= txnFormat.delays ? roomRefusal(work, write) : null;
+  if (full !== null && mayWrite(work.tree, create, caller)) return full;
+  return write.op === "putJob" ? store(work, put) : allOrNothing(work, () => store(work, put));
+}
+
+/** A new znode has no attempts and no note. With the former name, it keeps its place. */
+function replace(work: Work, put: JobPut, twins: readonly Znode[]): WriteResult | Refusal {
+  const idle = twins.filter((job) => namesake(job, leases)?.kind.owner == null);
+  const paths = idle.map(pathOf);
+  if (paths.length === 0) return add(work, put);
+  const create = { ...put.create, path: paths.at(-1)!, isSequential: false };
+  return allOrNothing(
+    work,
+    () =>
+      runAll(work, paths.map(deleteOf), put.caller, put.session) ?? store(work, { ...put, create }),
+  );
+}
+
+function store(
+  work: Work,
+  { write, create, suffix, caller, session }: JobPut,
+): WriteResult | Refusal {
+  const created = createOwned(work, create, caller, session, { suffix });
+  if (isRefusal(created)) return created;
+  const result = { path: created.path! };
+  const job = work.tree.find(result.path)!;
+  // A replaced job has left its delay, or an older format the lease or delay of a deleted job.
+  const stale = work.format >= txnFormat.jobNotes ? namesake(job, leases) : undefined;
+  if (stale?.kind !== persistent) work.evict(stale);
+  if (write.op === "putJob") return result;
+  return createDelay(work, write, job, null, caller, session) ?? result;
+}
