@@ -37,6 +37,8 @@ export interface CopseReader {
   readonly clock: Clock;
   /** Ends all requests and stores. The stores keep their last values. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /**
@@ -75,5 +77,6 @@ export function openReader(
     status: sources.status,
     clock: ports,
     close: async () => sources.close(),
+    [Symbol.asyncDispose]: async () => sources.close(),
   };
 }

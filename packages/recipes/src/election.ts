@@ -115,6 +115,11 @@ async function* terms(
         held = await campaign(copse, path, options);
       } catch (error) {
         if (isWithdrawn() || isCopseError(error, "CLOSED")) return;
+        // `outages` has reported that already.
+        if (isCopseError(error, "AUTH_FAILED") && copse.state !== "closed") {
+          await copse.connected(signal).catch(ignoreFailure);
+          continue;
+        }
         const isFull = isCopseError(error, "QUOTA_EXCEEDED") && copse.state !== "closed";
         if (!isFull && !(isCopseError(error) && error.retryable)) throw error;
         outages.failed(error);

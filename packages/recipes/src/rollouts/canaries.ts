@@ -12,7 +12,7 @@ import {
   type ShownTrial,
 } from "@copse/client/subscribers";
 import { isGone, repeatCleanUp } from "../waiting/own-znode.ts";
-import { withRetries } from "../waiting/retries.ts";
+import { patiently, withRetries } from "../waiting/retries.ts";
 
 /** A new value for `rollout`. */
 export interface RolloutValue {
@@ -68,7 +68,7 @@ export class Canaries {
       const message = { op: "rollout", path, data, version, salt } as const;
       const options = { why: this.#why, guard: czxid === undefined ? undefined : { path, czxid } };
       const { stat } = await withRetries(copse, this.#ended, () =>
-        copse.calls.write(message, options),
+        copse.calls.write(message, { ...options, ...patiently }),
       );
       const guard = { path: `/copse/rollout/${canaryName(path)}`, czxid: stat.czxid };
       this.#since ||= stat.czxid;
@@ -86,7 +86,7 @@ export class Canaries {
       const { path, guard } = begun;
       const message = { op: "rolloutStep", path, share, holdMs } as const;
       const { stat } = await withRetries(this.#copse, this.#ended, () =>
-        this.#copse.calls.write(message, { guard, why }),
+        this.#copse.calls.write(message, { guard, why, ...patiently }),
       );
       begun.holds = stat.version;
     });
@@ -128,7 +128,7 @@ export class Canaries {
       ({ guard, holds }): MultiOp => ({ op: "check", path: guard.path, version: holds }),
     );
     const sets = this.#begun.map(({ path, data }): MultiOp => ({ op: "set", path, data }));
-    const options = { guard: guards.slice(0, guardsMax), why: this.#why };
+    const options = { guard: guards.slice(0, guardsMax), why: this.#why, ...patiently };
     const ops = [...checks, ...sets, ...also];
     await withRetries(copse, this.#ended, () => copse.multi(ops, options)).catch((error) => {
       if (isCopseError(error) && (error.index ?? -1) < checks.length) throwIfGone(error);

@@ -10,6 +10,7 @@ import {
   isCopseError,
 } from "@copse/client";
 import { parentOf } from "@copse/client/path";
+import { patiently } from "./retries.ts";
 
 /** The option of every recipe that creates znodes. */
 export interface OwnedOptions {
@@ -31,5 +32,9 @@ export async function createOwned(
       if (!isCopseError(error) || error.retryable) throw error;
     });
   }
-  return copse.create(path, data, { ...options, parents: true });
+  return copse.create(path, data, {
+    ...options,
+    ...(options.ephemeral && patiently),
+    parents: true,
+  });
 }

@@ -8,11 +8,12 @@
 import { isCopseError } from "@copse/client";
 import { parentOf } from "@copse/client/path";
 import { createOwned } from "./owned.ts";
+import { patiently } from "./retries.ts";
 
 export const createInRoom: typeof createOwned = async (copse, path, data, options) => {
   if ((options.acl ?? copse.acl) !== undefined) return createOwned(copse, path, data, options);
   try {
-    return await copse.create(path, data, options);
+    return await copse.create(path, data, { ...options, ...patiently });
   } catch (error) {
     if (!isCopseError(error, "NO_NODE")) throw error;
   }
