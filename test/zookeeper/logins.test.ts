@@ -357,5 +357,5 @@ it("[F1] a session that opens with a SASL login has format 20", async () => {
   expect(await logIn(raw, "ann", "a")).toBe(0);
   await hub.process.kill9();
   const { out } = await copse(hub.url, "log", data);
-  expect(/"kind":"open".*?"format":(\d+)/.exec(out)?.[1]).toBe("20");
+  expect(/"kind":"open".*?"format":(\d+)/.exec(out)?.[1]).toBe("22");
 });

@@ -130,7 +130,7 @@ describe("J9: a group", () => {
   it.each(["", " \t", 7, null])("is refused if it is %j", async (group) => {
     const { jobs } = await queue();
     await expect(jobs.put("1", { group: group as string })).rejects.toThrow(
-      /a group must be|the group is blank/,
+      /a group must be|group is blank/,
     );
   });
 

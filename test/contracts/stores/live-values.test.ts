@@ -67,6 +67,8 @@ it.each(["kept", "new in each read"])(
   "each definition, %s, has its last good value",
   async (how) => {
     const strict = async () => (await values.read(how === "kept" ? Shop : { ...Shop })).value;
+    const lastGood = async () =>
+      (await values.read(how === "kept" ? Shop : { ...Shop }, { initial })).value;
     const write = async (data: string): Promise<void> => {
       await values.read("/shop");
       await copse.set("/shop", data);
@@ -77,9 +79,9 @@ it.each(["kept", "new in each read"])(
     await write('{"limit":2}');
     for (let count = 0; count < 24; count++) {
       await write(`{"limit":"${count}"}`);
-      if (count < 12 || how !== "kept") expect(await strict()).toEqual({ limit: 2 });
+      if (count < 12 || how !== "kept") expect(await lastGood()).toEqual({ limit: 2 });
     }
-    expect(await strict()).toEqual({ limit: 2 });
+    expect(await lastGood()).toEqual({ limit: 2 });
     await copse.delete("/shop");
     await copse.create("/shop", "{");
     await values.client.sync();

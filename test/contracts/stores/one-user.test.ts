@@ -258,6 +258,8 @@ it("[Y23] liveValues and a store of its client agree on a rejected value", async
   const store = values.client.store("/public");
   await hub.until(store.ready());
   store.reject("no");
-  expect([store.get(), (await values.read("/public")).value]).toEqual(Array(2).fill('"public 0"'));
+  expect([store.get(), (await values.read("/public", { initial: "" })).value]).toEqual(
+    Array(2).fill('"public 0"'),
+  );
   await hub.close();
 });
