@@ -59,6 +59,18 @@ it.each(["identity", "firstRules"])(
   },
 );
 
+it("import refuses 50 MB of blank lines at its limit", async () => {
+  const { err } = await run("import /b --file", fileWith("\n".repeat(50_000_000)));
+  expect(err).toContain("line 65537: the limit is 65536 blank lines in a row");
+});
+
+it.each([
+  ["has a million spaces", `${" ".repeat(1_000_000)}x`],
+  ["was cut in a large JSON value", `{"path":"a","data":"${'\\"'.repeat(300_000)}`],
+])("import refuses a line that %s", async (_, text) => {
+  expect((await run("import /b --file", fileWith(text))).err).toContain("line 1 is not JSON");
+});
+
 it("stops reading a device that has no end", async () => {
   expect((await run("set /a --file", "/dev/zero")).err).toContain("is too large");
 });
