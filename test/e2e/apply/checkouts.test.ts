@@ -2,7 +2,7 @@
 // @module-tag ci
 
 import { spawnSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { history } from "@copse/client/history";
@@ -136,6 +136,29 @@ it("refuses a submodule until it is checked out", async () => {
     expect(await apply(join(clone, folder))).toMatchObject(refusal(/shared is a submodule/));
   outer.git("-C", clone, ...allowed, "update", "--init");
   expect((await apply(join(clone, "config"))).out).toContain(`${to}/shared/a`);
+});
+
+it("refuses an empty submodule behind a link", async () => {
+  const [inner, outer] = [new Repository({ "../a.txt": "1" }), new Repository({ "b.txt": "2" })];
+  outer.git("-c", "protocol.file.allow=always", "submodule", "add", inner.top, "vendor");
+  symlinkSync("../vendor", join(outer.folder, "shared"));
+  outer.commit({});
+  expect(await apply(join(outer.clone(), "config"))).toMatchObject(
+    refusal(/vendor is a submodule/),
+  );
+  expect((await apply(outer.folder)).out).toContain(`${to}/shared/a`);
+});
+
+it("prunes a file that was removed behind a link, but not a znode that was created by hand", async () => {
+  const repository = new Repository({ "c.txt": "1", "../all/a.txt": "1", "../all/b.txt": "1" });
+  symlinkSync("../all", join(repository.folder, "shared"));
+  repository.commit({});
+  await apply(repository.folder);
+  repository.git("rm", "all/b.txt");
+  repository.commit({});
+  expect((await apply(repository.folder, "--prune")).out).toBe(`deleted ${to}/shared/b\n`);
+  await client.create(`${to}/shared/hotfix`, "1");
+  expect((await apply(repository.folder, "--prune")).code).toBe(4);
 });
 
 it("refuses a sparse checkout only if it lacks a part of the folder", async () => {
