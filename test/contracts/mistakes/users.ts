@@ -14,6 +14,7 @@ import { ignore, onlyFor, type Scene, soon, tokenOf, url } from "./scene.ts";
 import { gives, never, type Row, refuses, testedBy, trial } from "./table.ts";
 
 const asAnn = { token: tokenOf("ann") };
+const login = (name: string) => ({ scheme: "digest", credential: `${name}:secret` });
 const half = { share: 50, on: true, off: false };
 
 function cacheOf(user: string, entries = new Map()): ValueCache {
@@ -93,13 +94,21 @@ const oneUser: Row = {
       return () => scene.hub.client(asAnn).store("/ann", { cache }).get();
     }),
     gives("a cache after the next login", ["bob", 0], ["ann", 1], async (scene, next) => {
-      const login = (name: string) => ({ scheme: "digest", credential: `${name}:secret` });
       const client = await scene.hub.connect({ auth: () => [login("ann")] });
       const entries = new Map();
       const cache = cacheOf("ann", entries);
       (await loaded(scene, client.store("/value", { cache })))();
       await scene.hub.until(client.logout().then(() => client.auth(login(next))));
       await loaded(scene, client.store("/value", { cache }));
+      return entries.size;
+    }),
+    gives("the unread cache of a rendered value", ["bob", 0], ["ann", 1], async (scene, next) => {
+      const client = await scene.hub.connect({ auth: () => [login("ann")] });
+      const entries = new Map();
+      const hydrated = await client.get("/value");
+      const store = client.store("/value", { cache: cacheOf("ann", entries), hydrated });
+      await scene.hub.until(client.logout().then(() => client.auth(login(next))));
+      await loaded(scene, store);
       return entries.size;
     }),
     refuses("a cache without a user", "user.id", [undefined, "ann"], ({ hub }, user) =>
