@@ -7,7 +7,7 @@ import { workQueue } from "@copse/recipes/work-queue";
 import { expect } from "vitest";
 import { z } from "zod";
 import { readingColumns } from "./columns.ts";
-import { type Scene, stored } from "./scene.ts";
+import { ignore, type Scene, stored } from "./scene.ts";
 import { gives, never, type Row, refuses, testedBy, trial } from "./table.ts";
 
 const Value = defineNode<unknown>("/value");
@@ -57,11 +57,17 @@ const noData: Row = {
         copse.set(Value, value),
       ),
     ),
-    refuses(
-      "a promise for a schema with defaults",
-      "await it",
-      [Promise.resolve({}), { limit: 2 }],
-      (scene, value) => scene.copse.set(Defaults, value),
+    ...(
+      [
+        ["a promise", "await it", Promise.resolve({})],
+        // biome-ignore lint/suspicious/noThenProperty: the queries of Prisma and Drizzle are thenables
+        ["a query", "await it", { then: ignore }],
+        ["a Map", "a Map", new Map([["limit", 2]])],
+      ] as const
+    ).map(([name, advice, wrong]) =>
+      refuses(`${name} for a schema with defaults`, advice, [wrong, { limit: 2 }], (scene, value) =>
+        scene.copse.set(Defaults, value),
+      ),
     ),
     refuses("an update to NaN", "SCHEMA", [Number.NaN, 2], ({ copse }, limit) =>
       copse.update(Value, () => ({ limit })),
