@@ -213,7 +213,9 @@ export const adapters: readonly RecipeAdapter[] = [
     except: onlyReads,
     prepare: prepareValue,
     start: ({ options, onError }, rig) => {
-      const values = liveValues(url, { ...options, onError, name: `server ${providers++}` });
+      // By default it would follow a restored hub, which the table of mistakes shows.
+      const terms = { allowClusterChange: false, ...options };
+      const values = liveValues(url, { ...terms, onError, name: `server ${providers++}` });
       const read = async () =>
         Number(/\d+/.exec((await values.read("/app/value", { initial: "" })).value));
       void read();
