@@ -24,6 +24,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
+          if grep --quiet '^## Unreleased' CHANGELOG.md; then exit 0; fi
           version=$(jq --raw-output .version package.json)
           if ! gh release view "v$version" >/dev/null; then echo publishes=true >> "$GITHUB_OUTPUT"; fi
 

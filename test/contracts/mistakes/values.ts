@@ -137,6 +137,7 @@ const noData: Row = {
     put("an empty body", [stored, ""], [stored, "?force", ""]),
     put("an empty body over one flag", ["true", ""], ["a banner", "", ""]),
     put("other text over JSON", [stored, "@flags.json"], ["text", "", "other text"]),
+    put("null over flags", [flagsWith(50), "null\n"], ["[1]", "", "null"]),
     put("a share in quotes", ["{}", flagsWith("100")], ["{}", "", flagsWith(100)]),
     put("a new invalid flag", ["{}", flagsWith(110)], [flagsWith(110), "", flagsWith(110)]),
   ],

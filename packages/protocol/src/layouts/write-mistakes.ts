@@ -23,8 +23,11 @@ export function replacementMistakes(
 ): string[] {
   if (text?.trim() === "" && dataLength > 0 && data?.trim() !== "")
     return [`the new value is empty, and ${path} has ${dataLength} bytes`];
-  const heldJson = /^\s*[[{]/.test(data ?? "") && jsonIn(data) !== undefined;
-  return heldJson && jsonIn(text) === undefined
+  const held = /^\s*[[{]/.test(data ?? "") ? jsonIn(data) : undefined;
+  const value = jsonIn(text);
+  if (value === null && hasFlags(path, held))
+    return [`${path} holds flags, and the new value is null`];
+  return held !== undefined && value === undefined
     ? [`${path} holds JSON, and the new value is not JSON`]
     : [];
 }

@@ -58,12 +58,13 @@ async function mistakeIn(
 ): Promise<Refusal | null> {
   const value = valueIn(text);
   const flags = hasFlags(path, value) ? value : undefined;
-  const mayLoseJson = value === undefined && !conditions.onlyCreates;
+  const hasNoValue = value === undefined || value === null;
+  const mayLoseJson = hasNoValue && !conditions.onlyCreates;
   if (!mayLoseJson && newFlagFaults(flags).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
   const read = await client.ask("get", { path });
   const before = read.error === undefined ? valueIn(read.data) : undefined;
-  const isJsonLost = read.error === undefined && before !== undefined && value === undefined;
+  const isJsonLost = read.error === undefined && before !== undefined && hasNoValue;
   const [mistake] = isJsonLost
     ? replacementMistakes(path, read, text)
     : newFlagFaults(flags, before);
