@@ -58,9 +58,7 @@ it("the commands of init --update give a hub of 0.16 its /app", async () => {
     `copse() { '${process.execPath}' '${command}' --url ${url} "$@"; }\n${commands.join("\n")}`,
   );
   await (await clientOf("worker", "worker")).create("/app/new", "1");
-  expect((await copseOffline("history", "/app/new", "--config", config)).out).toContain(
-    "hub:worker",
-  );
+  expect((await copse(url, "history", "/app/new", "--config", config)).out).toContain("hub:worker");
 });
 
 it.each(["fb1369bf", "0b69d83a"])("init --update refuses the folder of %s", async (commit) => {
