@@ -86,7 +86,10 @@ it("another command fetches the tools, and npm start keeps them", async () => {
   await shell("npm run format");
   expect(await start()).toEqual([]);
   await shell("touch package.json");
-  expect(await start()).toEqual(["copse: installing dependencies and tools …"]);
+  // The build reads the version from that file.
+  const [first, ...others] = await start();
+  expect(first).toBe("copse: installing dependencies and tools …");
+  expect(others.filter((line) => !line.startsWith("copse: building"))).toEqual([]);
   for (const tool of ["biome", "vitest", "copse"])
     expect(existsSync(join(clone, "node_modules/.bin", tool)), tool).toBe(true);
 });

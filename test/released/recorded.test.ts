@@ -114,6 +114,14 @@ async function expectWhole(samples: StoredSamples & { files: Record<string, stri
     expect(job).toMatchObject({ path: `${top}/mail/jobs/job-0000000002`, attempt: 2 });
     await job.done();
   }
+  for (const top of features.includes("groups") ? ["/snapshot", "/log"] : []) {
+    const jobs = workQueue(ann, `${top}/keyed`);
+    await jobs.put("later", { group: "g" });
+    await jobs.put("free");
+    const taken = [await jobs.take(), await jobs.take(), await jobs.take()];
+    expect(taken.map(({ group }) => group ?? null)).toEqual([null, "g", null]);
+    expect(taken[2]!.data).toBe("free");
+  }
   await Promise.all([ann.close(), stranger.close()]);
   await hub.destroy();
 }
