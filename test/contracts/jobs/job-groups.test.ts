@@ -245,6 +245,28 @@ describe("J2: a put with a key that is in use", () => {
     },
   );
 
+  it("[L26] leaves one job after a job whose attempt has created children", async () => {
+    const { copse, jobs, free } = await queue();
+    await jobs.put("old", replace);
+    const running = await jobs.take();
+    await copse.create(`${running.path}/progress`, "half");
+    await running.close();
+    for (const data of ["newer", "newest"]) await jobs.put(data, replace);
+    await (await jobs.take()).done();
+    expect(await jobs.size()).toBe(1);
+    expect(await free()).toEqual(["newest"]);
+  });
+
+  it("keeps the place of a job that `retryJob` has put at the end of its group", async () => {
+    const { copse, jobs, free, fail } = await queue();
+    const broken = await jobs.put("a!", { key: "k", group: "a" });
+    await fail(1);
+    await jobs.put("a2", { group: "a" });
+    await retryJob(copse, "/q", broken.split("/").at(-1)!);
+    await jobs.put("a3", { ...replace, group: "a" });
+    expect(await free()).toEqual(["a2"]);
+  });
+
   it("replaces both jobs if the first has stopped running", async () => {
     const { jobs, free } = await queue();
     await jobs.put("old", replace);

@@ -19,8 +19,10 @@ import type { Caller } from "../access/acl.ts";
 import { mayWrite } from "../access/single-write.ts";
 import { txnFormat } from "../formats.ts";
 import { namesake } from "../job-znodes.ts";
+import { noteOf } from "../note-znodes.ts";
 import { pathOf, persistent, type Znode } from "../znode.ts";
 import { createDelay, deleteOf, runAll } from "./job-failures.ts";
+import { amendNote } from "./job-notes.ts";
 import { roomRefusal } from "./job-room.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -85,17 +87,24 @@ function add(work: Work, put: JobPut): WriteResult | Refusal {
   return write.op === "putJob" ? store(work, put) : allOrNothing(work, () => store(work, put));
 }
 
-/** A new znode has no attempts and no note. With the former name, it keeps its place. */
+/** A new znode has no attempts. It keeps the former name, and any place from `retryJob`. */
 function replace(work: Work, put: JobPut, twins: readonly Znode[]): WriteResult | Refusal {
-  const idle = twins.filter((job) => namesake(job, leases)?.kind.owner == null);
-  const paths = idle.map(pathOf);
-  if (paths.length === 0) return add(work, put);
-  const create = { ...put.create, path: paths.at(-1)!, isSequential: false };
-  return allOrNothing(
-    work,
-    () =>
-      runAll(work, paths.map(deleteOf), put.caller, put.session) ?? store(work, { ...put, create }),
+  // A job whose attempt has left children counts as running, because a put deletes no subtree.
+  const idle = twins.filter(
+    (job) => job.numChildren === 0 && namesake(job, leases)?.kind.owner == null,
   );
+  const last = idle.at(-1);
+  if (last === undefined) return add(work, put);
+  const { place } = noteOf(last);
+  const create = { ...put.create, path: pathOf(last), isSequential: false };
+  const deletes = idle.map(pathOf).map(deleteOf);
+  return allOrNothing(work, () => {
+    const stored =
+      runAll(work, deletes, put.caller, put.session) ?? store(work, { ...put, create });
+    if (place !== undefined && !isRefusal(stored))
+      amendNote(work, work.tree.find(create.path)!, { place });
+    return stored;
+  });
 }
 
 function store(
