@@ -112,6 +112,38 @@ describe("a store that was awaited without a listener", () => {
     await hub.until(store.ready());
     expect(store.get()).toBe("off");
   });
+
+  it.each([
+    ["paths", (at: number) => `/other/${at}`],
+    ["stores of its path", () => "/switch"],
+  ])("is current if 300 %s were awaited before its answer", async (_, pathOf) => {
+    const { hub, admin, client } = await server();
+    const copse = client();
+    await admin.create("/switch", "on");
+    const store = copse.store("/switch", { initial: "default" });
+    const all = [store, ...Array.from({ length: 300 }, (_, at) => copse.store(pathOf(at)))];
+    const answers = Promise.all(all.map((one) => one.ready()));
+    expect(store.get()).toBe("default");
+    await hub.until(answers);
+    await admin.set("/switch", "off");
+    await hub.advance(100);
+    expect(all.map((one) => one.get())[0]).toBe("off");
+  });
+
+  it("throws if it had a listener during 300 other paths, and has lost it", async () => {
+    const { hub, admin, client } = await server();
+    const copse = client();
+    const store = copse.store("/switch");
+    await hub.until(store.ready());
+    const stop = store.subscribe(() => {});
+    for (let at = 0; at < 300; at++) await hub.until(copse.store(`/other/${at}`).ready());
+    await admin.create("/switch", "on");
+    await hub.advance(100);
+    stop();
+    await admin.set("/switch", "off");
+    await hub.advance(100);
+    expect(store.get).toThrow(/^OVERLOADED/);
+  });
 });
 
 type Client = ReturnType<typeof open>;
