@@ -7,7 +7,7 @@ import { notFree, triesOnce, type WaitOptions, withinTime } from "./waiting/acqu
 import { checkCall, checkOptions } from "./waiting/arguments.ts";
 import { vanished } from "./waiting/own-znode.ts";
 import type { OwnedOptions } from "./waiting/owned.ts";
-import { withRetries } from "./waiting/retries.ts";
+import { accepted, patiently, withRetries } from "./waiting/retries.ts";
 
 /** A gate at which clients wait until someone lowers it. */
 export interface Barrier {
@@ -46,7 +46,8 @@ export function barrier(copse: Copse, path: string, options: OwnedOptions = {}):
     passed: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         checkOptions("passed", options, ["waitMs", "signal"]);
-        await withRetries(copse, signal, () => copse.sync({ signal }));
+        if (copse.state !== "connected") await accepted(copse, signal);
+        await withRetries(copse, signal, () => copse.sync({ signal, ...patiently }));
         await vanished(copse, path, signal ?? neverAborts, () => {
           if (triesOnce(options)) throw notFree(path, 0);
           return true;

@@ -20,7 +20,7 @@ import { campaign, candidateKind } from "./waiting/campaign.ts";
 import type { Naming } from "./waiting/naming.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.ts";
-import { withRetries } from "./waiting/retries.ts";
+import { accepted, patiently, withRetries } from "./waiting/retries.ts";
 import { untilChanged } from "./waiting/until-changed.ts";
 
 export { type Candidate, type Leadership, type LeadOptions, lead } from "./elections/lead.ts";
@@ -193,11 +193,14 @@ async function* leaders(
 }
 
 async function leaderAt(copse: Copse, path: string, signal: AbortSignal): Promise<Leader | null> {
+  if (copse.state !== "connected") await accepted(copse, signal);
   const names = (await childrenOf(copse, path, signal)).filter(candidateKind(copse).waitsFor);
   for (const name of names.sort(compareSequences)) {
     const first = `${path}/${name}`;
     try {
-      const { data, stat } = await withRetries(copse, signal, () => copse.get(first, { signal }));
+      const { data, stat } = await withRetries(copse, signal, () =>
+        copse.get(first, { signal, ...patiently }),
+      );
       // The folder of a lock may have the name of a candidate.
       if (stat.ephemeralOwner !== null) return { path: first, data, token: stat.czxid };
     } catch (error) {

@@ -2,8 +2,11 @@
 import { type ClientPorts, type ConnectOptions, defineNode, open } from "@copse/client";
 import { openReader } from "@copse/client/reader";
 import { liveValues } from "@copse/client/server";
-import { lead } from "@copse/recipes/election";
+import { barrier } from "@copse/recipes/barrier";
+import { runCoordinator } from "@copse/recipes/cron";
+import { lead, observeLeader } from "@copse/recipes/election";
 import { lock, withLock } from "@copse/recipes/lock";
+import { presence } from "@copse/recipes/presence";
 import { workQueue } from "@copse/recipes/work-queue";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
@@ -156,6 +159,11 @@ const waits: typeof calls = [
   ["withLock", (copse) => withLock(copse, "/lock", async () => {})],
   ["take", (copse) => workQueue(copse, "/q").take()],
 ];
+const otherWaits: typeof calls = [
+  ["a barrier", (copse) => barrier(copse, "/gate").passed()],
+  ["an observer of an election", (copse) => observeLeader(copse, "/leader").next()],
+  ["a run of node-cron", (copse) => runCoordinator(copse, "/runs").shouldRun("now", 30_000)],
+];
 
 describe("a fixed token", () => {
   it.each([...calls, ...waits])("that is mistyped fails %s within seconds", async (_, call) => {
@@ -165,14 +173,26 @@ describe("a fixed token", () => {
     expect(await Promise.race([failed, "waits"])).toBe("AUTH_FAILED");
   });
 
-  it.each([...calls, ...waits])("that is revoked fails %s at once", async (_, call) => {
-    const { hub, client, revoke } = await server();
-    const copse = client();
-    await hub.until(copse.connected());
+  it.each([...calls, ...waits, ...otherWaits])(
+    "that is revoked fails %s at once",
+    async (_, call) => {
+      const { hub, client, revoke } = await server();
+      const copse = client();
+      await hub.until(copse.connected());
+      await revoke();
+      const failed = call(copse).catch(({ code }) => code);
+      await hub.advance(1);
+      expect(await Promise.race([failed, "waits"])).toBe("AUTH_FAILED");
+    },
+  );
+
+  it.each(waits)("that is revoked fails %s that waits already", async (_, call) => {
+    const { hub, admin, client, revoke } = await server();
+    await hub.until(lock(admin, "/lock"));
+    const failed = call(client()).catch(({ code }) => code);
+    await hub.advance(1_000);
     await revoke();
-    const failed = call(copse).catch(({ code }) => code);
-    await hub.advance(1);
-    expect(await Promise.race([failed, "waits"])).toBe("AUTH_FAILED");
+    expect(await Promise.race([failed, "waits"])).toMatch(/AUTH_FAILED|SESSION_EXPIRED/);
   });
 
   it("that is revoked for a while is reported once by a worker and a leader, which go on", async () => {
@@ -208,6 +228,37 @@ describe("callTimeoutMs", () => {
     const failed = call(copse).catch(({ code }) => code);
     await hub.advance(600);
     expect(await Promise.race([failed, "waits"])).toBe("TIMEOUT");
+  });
+
+  it.each(otherWaits)("doesn't end the wait of %s", async (_, call) => {
+    const { hub, client } = await server();
+    const copse = client({ callTimeoutMs: 500 });
+    await hub.until(copse.connected());
+    hub.kill("1");
+    const outcome = call(copse).then(
+      () => "done",
+      ({ code }) => code,
+    );
+    await hub.advance(3_000);
+    hub.start("1");
+    expect(await hub.until(outcome)).toBe("done");
+  });
+
+  it("loses no change of a kept znode in a short outage", async () => {
+    const { hub, admin, client } = await server();
+    const room = await hub.until(
+      presence(client({ callTimeoutMs: 500 }), "/room", { user: "old" }),
+    );
+    hub.kill("1");
+    await hub.advance(100);
+    const changed = room.update("new");
+    await hub.advance(3_000);
+    hub.start("1");
+    await hub.until(changed);
+    await hub.advance(10_000);
+    const { children } = await hub.until(admin.children("/room"));
+    expect((await hub.until(admin.get(`/room/${children[0]}`))).data).toContain("new");
+    await hub.until(room.close());
   });
 
   it("gives way to a call's own limit, and leaves no lock or job behind in a short outage", async () => {
