@@ -60,7 +60,7 @@ const noData: Row = {
     ...(
       [
         ["a promise", "await it", Promise.resolve({})],
-        // biome-ignore lint/suspicious/noThenProperty: the queries of Prisma and Drizzle are thenables
+        // biome-ignore lint/suspicious/noThenProperty: a query of Prisma is a thenable
         ["a query", "await it", { then: ignore }],
         ["a Map", "a Map", new Map([["limit", 2]])],
       ] as const
