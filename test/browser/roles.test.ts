@@ -226,6 +226,23 @@ it("lists jobs by state, and retries and discards them", async () => {
   await expect.poll(() => workQueue(copse, "/jobs/mail").size()).toBe(many - 1 + 9);
 });
 
+it("lists a running job with its worker and group, and the jobs behind it", async () => {
+  const invoices = workQueue(copse, "/jobs/invoices");
+  for (const month of ["May", "June", "July"]) await invoices.put(month, { group: "<b>acme</b>" });
+  await using job = await invoices.take();
+  await open("admin", "#/locks");
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: "/jobs/invoices" })
+    .getByRole("button", { name: "Jobs", exact: true })
+    .click();
+  const row = page.getByRole("row").filter({ hasText: "2 jobs behind" });
+  expect(await row.textContent()).toMatch(/^job-0{10}\s+May.*1 attempt.*\d s.*<b>acme<\/b>/s);
+  expect(await row.getByRole("link").count()).toBe(2);
+  await inspect("running-jobs");
+  await job.done();
+});
+
 it("drains an instance, and the overview shows that, a rollout and one row for a burst", async () => {
   await open("admin", "#/services");
   await press("Drain http://127.0.0.1:8001");

@@ -1,5 +1,6 @@
 /** Long names are cut in the middle, because they often differ only in their sequence number. */
 
+import { jobGroupIn } from "@copse/protocol/layouts";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
 import { sessionHash, type TabName, znodeHash } from "../model/route.ts";
@@ -41,6 +42,11 @@ export function znodeLink(
 ): TemplateResult {
   const isLong = name.length > wholeCharactersMax;
   return html`<a class="path" href=${znodeHash(path, tab)} aria-label=${isLong ? name : nothing}>${isLong ? cut(name) : spelledOut(name)}</a>`;
+}
+
+/** For the tables of running jobs, which have a column for the group. */
+export function withoutGroup(name: string): string {
+  return jobGroupIn(name) === undefined ? name : name.replace(/@?\+.*/, "");
 }
 
 /** Only admins can open a session. */

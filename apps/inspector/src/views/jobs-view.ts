@@ -13,7 +13,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { type QueueRow, queueAt } from "../model/queues.ts";
-import { sessionLink, znodeLink } from "../parts/names.ts";
+import { sessionLink, withoutGroup, znodeLink } from "../parts/names.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
@@ -166,10 +166,11 @@ export class JobsView extends PageElement {
 
   #row(job: JobRow): Markup {
     const { name, bytes, attempts } = job;
-    return html`<tr><td>${znodeLink(this.#pathOf(job), name)}</td>
+    const isRunning = this.state === "running";
+    return html`<tr><td>${znodeLink(this.#pathOf(job), isRunning ? withoutGroup(name) : name)}</td>
       <td class="words mono">${this.#data.get(name)?.slice(0, cellUnitsMax) ?? bytesOf(bytes)}</td>
       <td>${countOf(attempts, "attempt")}</td>
-      ${this.state === "running" ? this.#runningCells(job) : this.#idleCells(job)}</tr>`;
+      ${isRunning ? this.#runningCells(job) : this.#idleCells(job)}</tr>`;
   }
 
   #runningCells({ session, time, since = time, group, behind = 0 }: JobRow): Markup {

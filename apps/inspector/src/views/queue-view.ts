@@ -7,7 +7,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import { describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
-import { znodeLink } from "../parts/names.ts";
+import { withoutGroup, znodeLink } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
@@ -118,7 +118,7 @@ export class QueueView extends PageElement {
           const standing = this.queue.holders === 0 ? "waits" : standingOf(names, at);
           const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
           return html`<tr class=${standing === "waits" ? "" : "holds"}>
-                <td>${znodeLink(joinPath(path, place.name), place.name)}</td>
+                <td>${znodeLink(joinPath(path, place.name), withoutGroup(place.name))}</td>
                 <td>${standing}</td>
                 <td class="client" title=${place.session}>${clientOf(place)}${data === "" || data === clientOf(place) ? nothing : html`<small>${data}</small>`}</td>
                 <td class="number token">${place.czxid}</td>
