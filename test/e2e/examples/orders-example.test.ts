@@ -141,7 +141,7 @@ describe.runIf(hasDatabase)("the example", () => {
     const app = await startApp();
     await stopInMidWork(() => app.child.kill("SIGTERM"));
     expect(await app.exited).toBe(0);
-    expect(app.err).toBe("");
+    expect(app.err).toMatch(/^(copse: the worker stops after its running job \S+\n)?$/);
     expect(await rows("SELECT id FROM orders WHERE state = 'complete'")).toEqual([{ id: "a" }]);
     await startApp();
     await expectBothComplete();

@@ -306,6 +306,9 @@ const midJob = (queue: string): string => `
     });
   });`;
 
+/** A stop that takes over a second names the job. */
+const onlyWaitsForJob = /^(copse: the worker stops after its running job \S+\n)?$/;
+
 async function expectNoJobs(queue: string, hub: string | string[] = url): Promise<void> {
   const copse = await connect(hub);
   onTestFinished(() => copse.close());
@@ -440,7 +443,7 @@ describe("beside NestJS", () => {
     await run.printed(/repeated/);
     tell(run);
     expect(await run.exited).toBe(143);
-    expect(run.err).toBe("");
+    expect(run.err).toMatch(onlyWaitsForJob);
     await expectNoJobs("/nest");
   });
 
@@ -451,7 +454,7 @@ describe("beside NestJS", () => {
     run.child.kill("SIGINT");
     expect(await run.exited).toBe(130);
     expect(run.out).not.toContain("finished");
-    expect(run.err).toBe("");
+    expect(run.err).toMatch(onlyWaitsForJob);
   });
 
   it("X13: it warns if Nest exits in mid-job", async () => {
@@ -560,7 +563,7 @@ it("X13: a job finishes if the client's member falls silent during the stop", as
   await run.printed(/moved|closed/);
   tell(run);
   expect(await run.exited).toBe(0);
-  expect(run.err).toBe("");
+  expect(run.err).toMatch(onlyWaitsForJob);
   await expectNoJobs(
     "/moved",
     ensemble.urls.filter((one) => one !== silent.url),

@@ -170,7 +170,8 @@ it("five workers restart one after the other under load: one owner for each key,
   })();
   for (const [at, worker] of workers.entries()) {
     worker.child.kill();
-    expect([await worker.exited, worker.err]).toEqual([0, ""]);
+    expect(await worker.exited).toBe(0);
+    expect(worker.err).toMatch(/^(copse: the worker stops after its running job .*\n)?$/);
     workers[at] = await start();
   }
   isOver = true;
