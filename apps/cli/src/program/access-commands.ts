@@ -11,7 +11,7 @@ import {
   whoAmI,
 } from "../commands/access.ts";
 import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
-import { listRevoked, type RevokeFlags, revoke } from "../commands/revocations.ts";
+import type { RevokeFlags } from "../commands/revocations.ts";
 import { collect, integer } from "../settings/flags.ts";
 import { rulesOf } from "../setup/roles.ts";
 import { printLines } from "../terminal/terminal.ts";
@@ -116,10 +116,12 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .option("--lift", "accept such credentials again")
     .addOption(whyOption())
     .option("--config <file>", "the settings that copse init wrote, in place of --url and --token")
-    .action((identity: string, flags: RevokeFlags) => revoke(identity, flags, shared()));
+    .action(async (identity: string, flags: RevokeFlags) =>
+      (await import("../commands/revocations.ts")).revoke(identity, flags, shared()),
+    );
   program
     .command("revoked")
     .description("list the revocations in force (admins)")
     .addOption(staleOption())
-    .action(() => listRevoked(shared()));
+    .action(async () => (await import("../commands/revocations.ts")).listRevoked(shared()));
 }
