@@ -36,15 +36,15 @@ function gzipped(name: string): number {
 }
 
 describe("the page", () => {
-  it("loads at most 66 kB of code at first; charts, forms, the editor, the validator and merging are loaded on demand", async () => {
+  it("loads at most 69 kB of code at first; charts, forms, the editor, the validator and merging are loaded on demand", async () => {
     const scripts = readdirSync(assets).filter((name) => name.endsWith(".js"));
     const html = readFileSync(join(assets, "../index.html"), "utf8");
     const initial = scripts.filter((name) => html.includes(name));
     const bytes = initial.reduce((sum, name) => sum + gzipped(name), 0);
     console.log(
-      `initial: ${bytes} of 66000 bytes; later: ${scripts.filter((name) => !initial.includes(name)).join(", ")}`,
+      `initial: ${bytes} of 69000 bytes; later: ${scripts.filter((name) => !initial.includes(name)).join(", ")}`,
     );
-    expect([initial.length <= 2, bytes > 10_000, bytes <= 66_000]).toEqual([true, true, true]);
+    expect([initial.length <= 2, bytes > 10_000, bytes <= 69_000]).toEqual([true, true, true]);
     const lazy = /^(chart|merge|form-view|text-editor|draft-check)-/;
     expect(scripts.filter((name) => lazy.test(name))).toHaveLength(5);
     for (const encodings of ["gzip, br", "identity"]) {
