@@ -9,7 +9,6 @@
  * - A group without jobs takes no memory.
  */
 import { SortedList } from "./collections/sorted-list.ts";
-import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
 
 export type JobList = SortedList<Znode, Znode>;
@@ -17,38 +16,34 @@ export type JobList = SortedList<Znode, Znode>;
 /** Within a group, jobs are sorted by this first. */
 export const jobRank = { leased: 1, begun: 2, fresh: 3 } as const;
 
-interface GroupPlace {
-  readonly group: string;
-  /** 0 is before each job of the group. */
-  readonly rank: number;
-  readonly job?: Znode;
-}
-
-interface GroupedJob extends GroupPlace {
+interface GroupedJob {
   readonly job: Znode;
+  readonly group: string;
+  readonly rank: number;
   /** The list of its state. */
   readonly own: JobList;
 }
 
 export class JobGroups {
   readonly blocked: JobList;
-  readonly #sorted: SortedList<GroupedJob, GroupPlace>;
+  /** Each list begins with its group's head. */
+  readonly #byGroup: Map<string, SortedList<GroupedJob, GroupedJob>> = new Map();
   readonly #byJob: Map<Znode, GroupedJob> = new Map();
+  readonly #compare: (one: GroupedJob, other: GroupedJob) => number;
 
   /** @param compare the order of puts */
   constructor(compare: (one: Znode, other: Znode) => number) {
     this.blocked = new SortedList(compare);
-    this.#sorted = new SortedList(
-      (place, { group, rank, job }) =>
-        compareText(place.group, group) || place.rank - rank || compare(place.job!, job),
-    );
+    this.#compare = (one, other) => one.rank - other.rank || compare(one.job, other.job);
   }
 
   add(added: GroupedJob): void {
-    const head = this.#headOf(added.group);
-    this.#sorted.insert(added, added);
+    const group = this.#byGroup.get(added.group) ?? new SortedList(this.#compare);
+    const head = group.first;
+    if (head === undefined) this.#byGroup.set(added.group, group);
+    group.insert(added, added);
     this.#byJob.set(added.job, added);
-    const isHead = head === undefined || this.#headOf(added.group) === added;
+    const isHead = group.first === added;
     if (isHead && head !== undefined) move(head.job, head.own, this.#listBehind(head));
     (isHead ? added.own : this.#listBehind(added)).insert(added.job, added.job);
   }
@@ -57,26 +52,21 @@ export class JobGroups {
   remove(job: Znode): boolean {
     const removed = this.#byJob.get(job);
     if (removed === undefined) return false;
-    const wasHead = this.#headOf(removed.group) === removed;
+    const group = this.#byGroup.get(removed.group)!;
+    const wasHead = group.first === removed;
     (wasHead ? removed.own : this.#listBehind(removed)).delete(job);
-    this.#sorted.delete(removed);
+    group.delete(removed);
     this.#byJob.delete(job);
-    const next = wasHead ? this.#headOf(removed.group) : undefined;
-    if (next !== undefined) move(next.job, this.#listBehind(next), next.own);
+    const next = group.first;
+    if (next === undefined) this.#byGroup.delete(removed.group);
+    else if (wasHead) move(next.job, this.#listBehind(next), next.own);
     return true;
   }
 
   /** The other jobs of this job's group, without those whose delay has not ended. */
   countBeside(job: Znode): number {
-    const own = this.#byJob.get(job)?.group;
-    if (own === undefined) return 0;
-    const before = this.#sorted.countWhile(({ group }) => group < own);
-    return this.#sorted.countWhile(({ group }) => group <= own) - before - 1;
-  }
-
-  #headOf(group: string): GroupedJob | undefined {
-    const [first] = this.#sorted.copyAfter({ group, rank: 0 }, 1);
-    return first?.group === group ? first : undefined;
+    const own = this.#byJob.get(job);
+    return own === undefined ? 0 : this.#byGroup.get(own.group)!.size - 1;
   }
 
   #listBehind({ rank, own }: GroupedJob): JobList {
