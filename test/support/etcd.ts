@@ -1,3 +1,5 @@
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryFolder } from "./hub.ts";
 import { mayInstall } from "./machine.ts";
@@ -63,6 +65,23 @@ export class EtcdProcesses {
   async restart(member: EtcdMember): Promise<void> {
     member.process = new Process(program, member.flags);
     await until(async () => (await this.leader()) !== undefined);
+  }
+
+  /** Saves a backup of a single etcd. The result kills that etcd, and starts it from the backup. */
+  backUp(): () => Promise<void> {
+    const [member] = this.members as [EtcdMember];
+    const folder = temporaryFolder("backup");
+    const run = (...words: string[]): unknown =>
+      execFileSync(control, words, { env: { ...process.env, ETCDCTL_API: "3" }, stdio: "ignore" });
+    run("--endpoints", member.endpoint, "snapshot", "save", `${folder}/backup`);
+    const flag = (name: string): string => member.flags[member.flags.indexOf(name) + 1]!;
+    const same = ["--data-dir", "--name", "--initial-cluster", "--initial-advertise-peer-urls"];
+    return async () => {
+      await member.process.kill9();
+      rmSync(flag("--data-dir"), { recursive: true });
+      run("snapshot", "restore", `${folder}/backup`, ...same.flatMap((name) => [name, flag(name)]));
+      await this.restart(member);
+    };
   }
 
   async leader(): Promise<EtcdMember | undefined> {

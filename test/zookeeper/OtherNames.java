@@ -1,6 +1,7 @@
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
@@ -14,6 +15,14 @@ public class OtherNames {
     try (CuratorFramework client = CuratorFrameworkFactory.newClient(args[0], new RetryOneTime(100))) {
       client.start();
       String path = "/locks/key";
+      if (args[1].equals("latch")) {
+        LeaderLatch latch = new LeaderLatch(client, path);
+        latch.start();
+        System.out.println("got " + (latch.await(2, TimeUnit.SECONDS) ? "True" : "False"));
+        System.in.read();
+        latch.close();
+        return;
+      }
       InterProcessLock lock =
           switch (args[1]) {
             case "mutex" -> new InterProcessMutex(client, path);

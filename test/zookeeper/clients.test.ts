@@ -2,12 +2,13 @@
 // @module-tag ci
 
 import { readFileSync } from "node:fs";
-import { connect } from "@copse/client";
+import { type Copse, connect } from "@copse/client";
 import { lock, tryLock, withLock } from "@copse/recipes/lock";
 import { afterEach, describe, expect, it } from "vitest";
 import { startZooKeeper } from "../conformance/zookeeper-server.ts";
 import { launch } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
+import { leading } from "../support/leading.ts";
 import { mayInstall } from "../support/machine.ts";
 import { serveModulePage } from "../support/module-page.ts";
 import {
@@ -105,18 +106,25 @@ describe("on a hub", () => {
   );
 
   /** Each of the two comes first once. Returns what the second has got. */
-  async function besideCopse(start: (zookeeper: string) => Process): Promise<unknown[]> {
+  async function besideCopse(
+    start: (zookeeper: string) => Process,
+    take: (
+      copse: Copse,
+      path: string,
+      options: { waitMs?: number },
+    ) => Promise<{ close(): Promise<void> }> = lock,
+  ): Promise<unknown[]> {
     const hub = await serveZookeeper();
     const copse = await connect(hub.url);
     const got = async (run: Process) => (await run.printed(/got (\w+)\n/, 60_000))[1];
-    const held = await lock(copse, "/locks/key");
+    const held = await take(copse, "/locks/key", {});
     const second = start(hub.zookeeper);
     const theirs = await got(second);
     second.child.stdin!.end("\n");
     await second.exited;
     await held.close();
     expect(await got(start(hub.zookeeper))).toBe("True");
-    const ours = await tryLock(copse, "/locks/key").catch(({ code }) => code);
+    const ours = await take(copse, "/locks/key", { waitMs: 0 }).catch(({ code }) => code);
     await copse.close();
     return [theirs, ours];
   }
@@ -131,6 +139,25 @@ describe("on a hub", () => {
     },
   );
 
+  it.runIf(hasKazoo)("[L24] kazoo's Election never leads beside copse's", async () => {
+    const start = (at: string) => runPython("other_names.py", at, "Election");
+    expect(await besideCopse(start, leading)).toEqual(["refused", "BAD_ARGUMENTS"]);
+  });
+
+  withJava(
+    "[L24] Curator's latch never leads beside copse's election",
+    { tags: "full" },
+    async () => {
+      const start = (at: string) => runJava(`${import.meta.dirname}/OtherNames.java`, at, "latch");
+      for (const naming of ["copse", "curator"] as const)
+        expect(
+          await besideCopse(start, (copse, at, options) =>
+            leading(copse, at, { ...options, naming }),
+          ),
+        ).toEqual(["False", "TIMEOUT"]);
+    },
+  );
+
   it.runIf(hasKazoo)("[L24] ZooKeeper's clients don't refuse each other", async () => {
     const hub = await serveZookeeper();
     await runPython("other_names.py", hub.zookeeper, "Lock").printed(/got True/);
@@ -142,7 +169,7 @@ describe("on a hub", () => {
   withJava("[L24] Curator's locks never hold beside copse's", { tags: "full" }, async () => {
     const beside = (kind: string) =>
       besideCopse((at) => runJava(`${import.meta.dirname}/OtherNames.java`, at, kind));
-    expect(await beside("mutex")).toEqual(["False", null]);
+    expect(await beside("mutex")).toEqual(["False", "TIMEOUT"]);
     expect(await beside("write")).toEqual(["refused", "BAD_ARGUMENTS"]);
     expect(await beside("semaphore")).toEqual(["refused", "BAD_ARGUMENTS"]);
   });

@@ -6,8 +6,19 @@ from kazoo.exceptions import BadArgumentsError
 
 client = KazooClient(hosts=sys.argv[1])
 client.start()
+
+
+def lead():
+    print("got True", flush=True)
+    sys.stdin.readline()
+
+
 try:
-    print("got", getattr(client, sys.argv[2])("/locks/key").acquire(blocking=False), flush=True)
+    recipe = getattr(client, sys.argv[2])("/locks/key")
+    if sys.argv[2] == "Election":
+        recipe.run(lead)
+    else:
+        print("got", recipe.acquire(blocking=False), flush=True)
 except BadArgumentsError:
     print("got refused", flush=True)
 sys.stdin.readline()

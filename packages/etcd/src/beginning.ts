@@ -25,10 +25,11 @@ export interface FirstState {
 export async function prepareCluster(
   access: EtcdAccess,
   cluster: string,
-  { index, time, pieces }: FirstState,
+  state: FirstState,
 ): Promise<string> {
   const etcd = await etcdFor(access, cluster);
-  const { all, sealed, snapshots, snapshot, head } = new Keys(cluster);
+  const keys = new Keys(cluster);
+  const { all, sealed, snapshot, head } = keys;
   try {
     await etcd.txn({
       compare: [{ key: sealed, value: movedAway }],
@@ -37,15 +38,24 @@ export async function prepareCluster(
     const isNew = [head, snapshot].map((key) => ({ key, create_revision: 0 }));
     const { succeeded, header } = await etcd.txn({ compare: isNew, success: [] });
     if (!succeeded) throw new Error(`etcd has a cluster ${cluster} already`);
-    const folder = `${sortable(index)}-${randomUUID()}`;
-    let count = 0;
-    for await (const text of pieces)
-      await putLong(etcd, `${snapshots}${folder}/${sortable(count++)}/`, Buffer.from(text));
-    const place = { index, revision: header.revision, term: 0, time, toldTime: time };
-    return JSON.stringify({ place, pieces: count, folder } satisfies SharedSnapshot);
+    return JSON.stringify(await storeState(etcd, keys, state, header.revision));
   } finally {
     etcd.close();
   }
+}
+
+/** @param revision entries up to it don't count after this state */
+export async function storeState(
+  etcd: Etcd,
+  { snapshots }: Keys,
+  { index, time, pieces }: FirstState,
+  revision: number,
+): Promise<SharedSnapshot> {
+  const folder = `${sortable(index)}-${randomUUID()}`;
+  let count = 0;
+  for await (const text of pieces)
+    await putLong(etcd, `${snapshots}${folder}/${sortable(count++)}/`, Buffer.from(text));
+  return { place: { index, revision, term: 0, time, toldTime: time }, pieces: count, folder };
 }
 
 /**

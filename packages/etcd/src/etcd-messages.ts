@@ -169,6 +169,7 @@ export interface RangeResponse {
 
 export type Compare =
   | { readonly key: string; readonly create_revision: number }
+  | { readonly key: string; readonly mod_revision: number }
   /** Changed at this revision or later; at 0 the key may be missing. */
   | { readonly key: string; readonly changed_since: number }
   | { readonly key: string; readonly value: string };

@@ -333,6 +333,7 @@ function compareOf(compare: Compare): object {
   const key = Buffer.from(compare.key);
   if ("changed_since" in compare)
     return { key, target: change, result: greater, mod_revision: compare.changed_since - 1 };
+  if ("mod_revision" in compare) return { key, target: change, mod_revision: compare.mod_revision };
   return "value" in compare
     ? { key, target: value, value: Buffer.from(compare.value) }
     : { key, target: creation, create_revision: compare.create_revision };

@@ -32,6 +32,8 @@ export interface ReaderHost {
   readonly restore: () => Promise<LogPosition>;
   /** Receives the revision up to which all changes were delivered. */
   readonly reached: (revision: number) => void;
+  /** The log has been read up to its end at this index. Reading stops unless it is accepted. */
+  readonly accepts: (index: number) => Promise<boolean>;
   readonly follows: (isFollowing: boolean) => void;
   readonly failed: (error: Error) => void;
   /** Called if etcd was restored from a backup and lacks known entries. */
@@ -71,7 +73,9 @@ export class LogReader {
   async run(): Promise<void> {
     while (!this.#isOver) {
       try {
-        await this.#follow(await this.#catchUp());
+        const revision = await this.#catchUp();
+        if (!(await this.#host.accepts(this.#place.index))) return this.end();
+        await this.#follow(revision);
       } catch (error) {
         if (!this.#isOver) this.#host.failed(error as Error);
       }

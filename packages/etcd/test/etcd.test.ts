@@ -99,6 +99,7 @@ it.runIf(hasEtcd("a watch")).each(["breaks", "goes on"])(
       ...{ live: ignore, heard: ignore, reached: ignore },
       ...{ follows: ignore, failed: ignore, wentBack: ignore },
       restore: async () => beginning,
+      accepts: async () => true,
       accept: async (entries) => {
         for (const { payload } of entries) read += String(payload)[0];
         if (read.endsWith("l")) reader.end();

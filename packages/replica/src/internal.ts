@@ -2,4 +2,9 @@
 export { heldFormatMin } from "@copse/tree/internal";
 export { FairQueue } from "./fair-queue.ts";
 export { type ForeignTree, foreignState } from "./snapshots/foreign-state.ts";
-export { zxidStepAt } from "./snapshots/stored-state.ts";
+export {
+  applyEntry,
+  type StoredState,
+  treeOfPieces,
+  zxidStepAt,
+} from "./snapshots/stored-state.ts";

@@ -204,7 +204,8 @@ class MovingServer implements Server {
   /** Saves the state that etcd has lost. */
   async #keepState(why: string): Promise<void> {
     const { logger, member, dataDirectory } = this.#config;
-    const restart = "restart this member to continue with etcd's state";
+    const restart =
+      "to continue with etcd's state, stop all members, and run copse recover --order";
     try {
       const pieces = this.#etcd.piecesOf(this.member.readState());
       const file = await keepState(dataDirectory, member, pieces);

@@ -9,6 +9,7 @@ import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { testEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { leading } from "../../support/leading.ts";
 
 const path = "/locks/a";
 const terms = { owner: "ann", ttlMs: 60_000 };
@@ -18,6 +19,7 @@ const takes: Record<string, (copse: Copse) => Promise<{ close(): Promise<unknown
   "read-write lock, reading": (copse) => readLock(copse, path),
   "read-write lock, writing": (copse) => writeLock(copse, path),
   semaphore: (copse) => semaphore(copse, path, { permits: 2 }),
+  election: (copse) => leading(copse, path),
   reservation: async (copse) => {
     const folder = reservations(copse, "/locks");
     const token = await folder.take("a", terms);
@@ -41,10 +43,12 @@ it.each(pairs)("[L24] beside a %s, a %s is refused until that has ended", async 
   const beside = hub.until(takes[second]!(other));
   if (second === "reservation") expect(await beside).toBeNull();
   else
-    await expect(beside).rejects.toThrow(`BAD_ARGUMENTS: the path is in use by a ${kindOf(first)}`);
+    await expect(beside).rejects.toThrow(
+      new RegExp(`BAD_ARGUMENTS: the path is in use by an? ${kindOf(first)}`),
+    );
   await hub.until(held!.close());
-  // The folder of a lock with Curator's names stays, because Curator expects that.
-  if (first.includes("Curator")) await hub.until(one.delete(path));
+  // The folder of an election or of a lock with Curator's names stays, because Curator expects that.
+  if (/Curator|election/.test(first)) await hub.until(one.delete(path));
   expect(await hub.until(takes[second]!(other))).not.toBeNull();
 });
 

@@ -4,7 +4,7 @@
 // @module-tag full
 
 import { execFileSync } from "node:child_process";
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { metric } from "../../support/ensemble.ts";
@@ -114,7 +114,6 @@ describe.runIf(isHere)("an etcd", () => {
 
   it("that is restored from a backup is noticed: members with newer data stop serving, and save them to a file", async () => {
     const etcd = await EtcdProcesses.start(1);
-    const [member] = etcd.members;
     const old = await hubOn(etcd, "1");
     const client = await connect(old.url);
     const create = (from: number, to: number): Promise<unknown> =>
@@ -125,22 +124,9 @@ describe.runIf(isHere)("an etcd", () => {
       );
     await create(0, 30);
     const folder = temporaryFolder("backup");
-    control(etcd, "snapshot", "save", `${folder}/backup`);
+    const restore = etcd.backUp();
     await create(30, 70);
-    await member!.process.kill9();
-    const flag = (name: string): string => member!.flags[member!.flags.indexOf(name) + 1]!;
-    const same = ["--name", "--initial-cluster", "--initial-advertise-peer-urls"];
-    execFileSync(
-      "etcdctl",
-      [
-        ...["snapshot", "restore", `${folder}/backup`, "--data-dir", `${folder}/restored`],
-        ...same.flatMap((name) => [name, flag(name)]),
-      ],
-      { env: { ...process.env, ETCDCTL_API: "3" }, stdio: "ignore" },
-    );
-    rmSync(flag("--data-dir"), { recursive: true });
-    cpSync(`${folder}/restored`, flag("--data-dir"), { recursive: true });
-    await etcd.restart(member!);
+    await restore();
 
     const [, file] = await old.process.printed(/"file":"([^"]+)".*restored from a backup/);
     const ready = await fetch(`${old.page}/readyz`);

@@ -78,6 +78,43 @@ it("[O27] an older copy is refused, and tokens rise after the loss is accepted",
   expect(await create("/app/next")).toBeGreaterThan(lost);
 });
 
+it("[O27] a restore that is older than the member's last run is refused", async () => {
+  const { top, config, data } = await newFolder();
+  const [backup, below, disk] = ["saved.snap", "below", "disk"].map((name) => join(top, name));
+  const hub = await serveFolder(config);
+  await copseOffline("snapshot", "save", backup!, "--config", config);
+  await stop(hub);
+  await copseOffline("snapshot", "restore", backup!, "--data", below!);
+  await stop(await serveFolder(config));
+  fs.renameSync(data, disk!);
+  fs.renameSync(below!, data);
+  expect(await refusalOf("--config", config)).toMatch(/was restored at .* Is its disk mounted/);
+  remove(data);
+  fs.renameSync(disk!, data);
+  await stop(await serveFolder(config));
+  remove(data);
+  await copseOffline("snapshot", "restore", backup!, "--data", data);
+  await serveFolder(config);
+});
+
+it("[A22] an older copy repeats the revocations after had-data was deleted", async () => {
+  const { top, url, config, data } = await newFolder();
+  const credential = await tokenFrom(config, "eve", "admin");
+  await stop(await serveFolder(config));
+  fs.cpSync(data, join(top, "copy"), { recursive: true });
+  const hub = await serveFolder(config);
+  await copseOffline("revoke", "eve", "--config", config);
+  await stop(hub);
+  remove(data);
+  remove(join(top, "had-data"));
+  fs.renameSync(join(top, "copy"), data);
+  const older = await serveFolder(config);
+  const { session } = await RawClient.connect(url, { auth: [{ scheme: "token", credential }] });
+  expect(session["error"]?.code).toBe("AUTH_FAILED");
+  await stop(older);
+  expect(fs.readFileSync(join(top, "had-data.revocations"), "utf8")).toContain("hub:eve");
+});
+
 it("[A22] a restored hub repeats the revocations, but not those that were lifted", async () => {
   const { top, url, config, data } = await newFolder();
   const backup = join(top, "saved.snap");

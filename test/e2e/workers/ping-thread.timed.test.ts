@@ -1,13 +1,15 @@
 /** The thread that a client starts by itself: X8 of the recipes' SPEC.md. */
 // @module-tag ci
 
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { connect } from "copse/client";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { blockedHolder } from "../../support/blocked-holder.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import {
+  copse,
   freePort,
   killAll,
   Process,
@@ -36,7 +38,7 @@ async function run(code: string, ...flags: string[]) {
 const withClient = (code: string, options = "") => `
   import { connect, hostPorts } from "copse/client";
   import { lead } from "copse/recipes/election";
-  import { lock } from "copse/recipes/lock";
+  import { lock, withLock } from "copse/recipes/lock";
   import { own } from "copse/recipes/own";
   import { workQueue } from "copse/recipes/work-queue";
   const open = () => connect("${hub.url}", { sessionTimeoutMs: 4_000, ${options} });
@@ -69,7 +71,7 @@ describe.concurrent("X8: a block right after the first", () => {
   it("lock loses it where threads are forbidden, and the client says so", async () => {
     const code = withClient('block(await lock(copse, "/locks/forbidden"))');
     const { out, err } = await run(code, "--permission", "--allow-fs-read=*", "--allow-net");
-    expect([out, err]).toEqual(["lost", expect.stringContaining("No thread has pinged")]);
+    expect([out, err]).toEqual(["lost", expect.stringContaining("start Node with --allow-worker")]);
   });
 
   it("lock keeps it in a worker thread", async () => {
@@ -86,6 +88,90 @@ describe.concurrent("X8: a block right after the first", () => {
     await build({ stdin: { contents, resolveDir: cwd }, outfile, ...how });
     const program = new Process(process.execPath, [outfile]);
     expect([await program.exited, program.out.trim()]).toEqual([0, "held"]);
+  });
+});
+
+describe.concurrent("X8: a blocked holder", () => {
+  const waitFor = (file: string) => `
+    while (!process.getBuiltinModule("node:fs").existsSync("${file}"));`;
+  const outcome = `.then(console.log, (error) => console.log(error.code, error.result))`;
+
+  it.each([
+    ["an operator breaks the lock", "OUTCOME_UNKNOWN done"],
+    ["an operator ends the session", "OUTCOME_UNKNOWN done"],
+    ["nothing happens", "done"],
+  ])("learns from its release whether withLock has held, if %s", async (event, result) => {
+    const file = join(temporaryFolder("broken"), "go-on");
+    const work = `({ path }) => { console.log(path, copse.sessionId); ${waitFor(file)} return "done"; }`;
+    const code = `await withLock(copse, "/locks/" + copse.sessionId, ${work})${outcome}; await copse.close();`;
+    const holder = start(withClient(code, "pingThread: false, sessionTimeoutMs: 30_000"));
+    const [, place, session] = await holder.printed(/^(\/\S+) (\S+)\n/);
+    await using operator = await connect(hub.url);
+    if (event.includes("lock")) await operator.delete(place!);
+    if (event.includes("session")) await copse(hub.url, "session", "kill", session!);
+    writeFileSync(file, "");
+    await holder.exited;
+    expect(holder.out.split("\n")[1], holder.err).toBe(result);
+  });
+
+  const checking = `(held) => {
+    console.log(held.guard.path);
+    const pause = new Int32Array(new SharedArrayBuffer(4));
+    try {
+      for (let left = 600; left > 0; left--, Atomics.wait(pause, 0, 0, 10)) held.signal.throwIfAborted();
+    } catch (error) {
+      console.log(error.isBroken, other.isHeld);
+    }
+    process.exit();
+  }`;
+
+  it.each([
+    ["lock", `withLock(copse, "/locks/checked", ${checking})`],
+    ["lead", `lead(copse, "/election/checked", ${checking})`],
+    [
+      "job",
+      `const jobs = workQueue(copse, "/jobs/checked"); await jobs.put("a"); jobs.work(${checking})`,
+    ],
+  ])("hears within a third of the timeout that its %s is broken", async (kind, code) => {
+    const holder = start(
+      withClient(`const other = await lock(copse, "/locks/o-${kind}"); ${code}`),
+    );
+    const [, place] = await holder.printed(/^(\/\S+)\n/);
+    await using operator = await connect(hub.url);
+    await operator.delete(place!);
+    const brokenAt = performance.now();
+    await holder.exited;
+    expect(holder.out.split("\n")[1]).toBe("true true");
+    expect(performance.now() - brokenAt).toBeLessThan(4_000 / 3);
+  });
+
+  it.each([
+    ["loses its session", "", /lost: it had no lock, job or key.*bindToProcess/],
+    ["keeps it if it is bound", "await bindToProcess(copse);", /has kept the session alive/],
+  ])("that has released its lock %s", async (_, bind, logged) => {
+    const code = `import { bindToProcess } from "copse/client/process"; ${bind}
+      await withLock(copse, "/locks/" + copse.sessionId, () => {});
+      const { path } = await copse.create("/service-", "", { ephemeral: true, sequential: true });
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6_500);
+      const other = await open();
+      console.log((await other.exists(path)) !== null);
+      setTimeout(() => process.exit(), 200);`;
+    const { out, err } = await run(withClient(code));
+    expect([out, err]).toEqual([String(bind !== ""), expect.stringMatching(logged)]);
+  });
+});
+
+describe.runIf(process.platform === "linux").concurrent("X8: under ulimit -v", () => {
+  it.each([
+    [1.75, "lost"],
+    [2, "lost"],
+    [3, "lost"],
+    [8, "held"],
+  ])("of %d GiB, a lock never aborts the process, and is %s in a block", async (gib, result) => {
+    const code = withClient('block(await lock(copse, "/locks/" + copse.sessionId))');
+    const limited = ["-c", `ulimit -v ${gib * 2 ** 20}; exec "$@"`, "sh", process.execPath];
+    const program = new Process("sh", [...limited, "--input-type=module", "--eval", code], { cwd });
+    expect([await program.exited, program.out.trim()], program.err).toEqual([0, result]);
   });
 });
 

@@ -108,6 +108,12 @@ it.each([0, 1, 141, 255])("a script that exits with %i keeps its daemon", async 
   expect(wrapper.out).toContain(`${living()[0]} ready`);
 });
 
+it.each([0, 1])("a leader's script that exits with %i leaves no worker", async (code) => {
+  const script = `sleep 100 >/dev/null 2>&1 & echo $! ready; exit ${code}`;
+  const { wrapper, living } = await wrap("elect /forking", script);
+  expect([await wrapper.exited, living()]).toEqual([code, []]);
+});
+
 it("a killed command's child ends, although it has an environment of its own", async () => {
   const script = "env -i sleep 100 >/dev/null 2>&1 & sleep 2; echo $! ready; kill -9 $$";
   const { wrapper, living } = await wrap("lock /own-environment", script);

@@ -43,7 +43,7 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .command("verify <file>")
     .description("read a whole snapshot; exit code 1 if it is truncated or altered")
     .action(async (file: string) => (await snapshots()).showSnapshot(file, shared()));
-  snapshot
+  const restoring = snapshot
     .command("restore <file>")
     .description(
       "create a data directory from a snapshot: a new cluster with one member, or with the members in --peers; sessions and ephemerals are left out",
@@ -54,37 +54,34 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
       "--peers <list>",
       "all members of the new ensemble, as for serve: the same file is restored for each",
     )
-    .option("--cluster-id <id>", "with --peers: the id that the first restore has printed")
-    .option(
-      "--order <engine>",
-      "instead of --data: etcd://HOST:PORT,… creates the cluster in that etcd",
-    )
-    .option("--cluster <name>", "the cluster's name in that etcd")
-    .option("--etcd-ca <file>", "the CA of etcd's certificates")
-    .option("--etcd-cert <file>", "client certificate for etcd")
-    .option("--etcd-key <file>", "the certificate's private key")
-    .option("--etcd-user-file <file>", "file with NAME:PASSWORD of the etcd user")
-    .action(async (file: string, flags: RestoreCommandFlags) => {
+    .option("--cluster-id <id>", "with --peers: the id that the first restore has printed");
+  withEtcd(restoring, "creates the cluster in that etcd").action(
+    async (file: string, flags: RestoreCommandFlags) => {
       const { restore, restoreToEtcd } = await snapshots();
       if ((flags.order ?? "raft") !== "raft") return restoreToEtcd(file, flags, shared());
       if (flags.cluster !== undefined)
         throw new UsageError("--cluster needs --order etcd://…. With --peers, write --cluster-id");
       return restore(file, flags, shared());
-    });
-  program
+    },
+  );
+  const recovering = program
     .command("recover")
     .description(
-      "after the loss of a majority: start a new cluster from one member's data directory",
+      "after the loss of a majority: start a new cluster from one member's data directory, or from the state in a restored etcd",
     )
-    .requiredOption("--data <dir>", "the member's data directory; the member must be stopped")
-    .requiredOption("--alone", "confirm that the other members are lost")
+    .option("--data <dir>", "the member's data directory; the member must be stopped")
+    .option("--alone", "with --data: confirm that the other members are lost")
     .option(
       "--keep-cluster",
       "keep the cluster's id, so that running clients continue; no other member may ever return",
-    )
-    .action(async (flags: { data: string; alone: true; keepCluster?: boolean }) =>
-      (await snapshots()).recover(flags, shared()),
     );
+  withEtcd(recovering, "continues with what that etcd has of the cluster").action(async (flags) => {
+    const { recover, recoverInEtcd } = await snapshots();
+    if ((flags.order ?? "raft") === "raft") return recover(flags, shared());
+    if (flags.data !== undefined || flags.keepCluster)
+      throw new UsageError("--order etcd://… takes neither --data nor --keep-cluster");
+    return recoverInEtcd(flags, shared());
+  });
   program
     .command("verify <dir>")
     .description("check a data directory without changing it; exit code 1 if it is damaged")
@@ -97,3 +94,13 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
 
 /** Lazy: the server loads slowly. */
 const snapshots = (): Promise<SnapshotModule> => import("../commands/snapshot.ts");
+
+function withEtcd(command: Command, effect: string): Command {
+  return command
+    .option("--order <engine>", `instead of --data: etcd://HOST:PORT,… ${effect}`)
+    .option("--cluster <name>", "the cluster's name in that etcd")
+    .option("--etcd-ca <file>", "the CA of etcd's certificates")
+    .option("--etcd-cert <file>", "client certificate for etcd")
+    .option("--etcd-key <file>", "the certificate's private key")
+    .option("--etcd-user-file <file>", "file with NAME:PASSWORD of the etcd user");
+}

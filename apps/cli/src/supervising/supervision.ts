@@ -6,8 +6,8 @@
  * - The command does not outlive its wrapper. A guard process waits on a pipe that closes when the
  *   wrapper dies. On Windows, Node's job object does that.
  * - A command that got a signal together with its wrapper gets no second one while it cleans up.
- * - A command that exits by itself keeps the daemons that it has started. One that is killed had no
- *   chance to stop its processes, so they are ended.
+ * - A command that exits by itself keeps the daemons that it has started, except with
+ *   `leavesNothing`. One that is killed had no chance to stop its processes, so they are ended.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -27,6 +27,8 @@ export interface SupervisionOptions {
   readonly env?: NodeJS.ProcessEnv;
   /** From SIGTERM to SIGKILL, after `kill`. Default 5 000. */
   readonly graceMs?: number;
+  /** Ends the processes that the command leaves, however it exits. Default false. */
+  readonly leavesNothing?: boolean;
 }
 
 export interface SupervisedCommand {
@@ -61,7 +63,7 @@ const guardScript = 'read pid; read over || echo "$pid" | "$@"';
 
 export function supervise(
   [program = "", ...args]: readonly string[],
-  { env = process.env, graceMs = 5_000 }: SupervisionOptions = {},
+  { env = process.env, graceMs = 5_000, leavesNothing = false }: SupervisionOptions = {},
 ): SupervisedCommand {
   const mark = randomUUID();
   const guard = startGuard(mark, Math.min(graceMs / 2, orphanGraceMsMax));
@@ -91,7 +93,7 @@ export function supervise(
   family.track(exited);
   const ending = new CommandEnding(child, family, witness, graceMs);
   return {
-    ended: ending.after(exited).finally(() => guard?.end("over\n")),
+    ended: ending.after(exited, leavesNothing).finally(() => guard?.end("over\n")),
     stop: () => ending.stop(),
     kill: () => ending.kill(),
   };
@@ -114,7 +116,7 @@ class CommandEnding {
   }
 
   /** Resolves to the exit code when no process is left that must end. */
-  async after(exited: Promise<number>): Promise<number> {
+  async after(exited: Promise<number>, leavesNothing: boolean): Promise<number> {
     try {
       const code = await exited;
       // A shell or npm reports a killed child only by this code.
@@ -123,7 +125,7 @@ class CommandEnding {
       if (isOfSignal) await sleep(signalSpreadMs);
       // The exit may arrive before the wrapper's own copy of the signal.
       if (this.#signalled === null && (await this.#witness()) !== null) this.stop();
-      if (this.#signalled === null && wasKilled) this.kill();
+      if (this.#signalled === null && (wasKilled || leavesNothing)) this.kill();
       if (this.#signalled === null) return code;
       await this.#signalled;
       await this.#family.ended(() => this.#family.terminateOthers());

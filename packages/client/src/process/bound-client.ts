@@ -5,20 +5,27 @@
  * Invariant: each session has its own shared memory, so a proof never extends a later session.
  */
 import process from "node:process";
-import type { Worker } from "node:worker_threads";
+import type { MessagePort, Worker } from "node:worker_threads";
 import type { Reply } from "@copse/protocol";
+import type { QueueListeners } from "../following/queue-notices.ts";
 import type { PendingRequest } from "../session/outbox.ts";
 import type { ClientSession } from "../session/session.ts";
 import type { SessionStandIn } from "../session/session-events.ts";
 import { hostNames } from "../transport/host-names.ts";
 import { Releases } from "./releases.ts";
 import { resumptionOf } from "./resumption.ts";
-import { blockedShare, cells, type ThreadTerms } from "./thread.ts";
+import { blockedShare, cells, type SessionListing, type ThreadTerms } from "./thread.ts";
 import type { TrialPing } from "./trial-ping.ts";
 import type { Watchdog } from "./watchdog.ts";
 
 const beatMs = 100;
 export const blockedMsDefault = 300_000;
+export const bindCall = 'bindToProcess(copse) from "copse/client/process"';
+
+/** A bundler would look for a file behind an import of this module. */
+function threads(): typeof import("node:worker_threads") {
+  return process.getBuiltinModule("node:worker_threads");
+}
 
 function steadyMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
@@ -26,6 +33,7 @@ function steadyMs(): number {
 
 export class BoundClient implements SessionStandIn {
   readonly #session: ClientSession;
+  readonly #queues: QueueListeners;
   readonly #thread: Worker;
   readonly #timer: NodeJS.Timeout;
   readonly #onClosed: () => void;
@@ -35,6 +43,9 @@ export class BoundClient implements SessionStandIn {
   trial: TrialPing | undefined;
   /** Null without a session. */
   #terms: ThreadTerms | null = null;
+  #listings: MessagePort | undefined;
+  /** By the last listing of the present block. */
+  #hasPlace = true;
   #seenResumes = 0;
   #seenProofAt = 0;
   #beatAt: number = steadyMs();
@@ -44,8 +55,14 @@ export class BoundClient implements SessionStandIn {
   /** The oldest release, and since when it has waited for a connection. */
   #release: { readonly request: PendingRequest; readonly at: number } | null = null;
 
-  constructor(session: ClientSession, thread: Worker, onClosed: () => void) {
+  constructor(
+    session: ClientSession,
+    queues: QueueListeners,
+    thread: Worker,
+    onClosed: () => void,
+  ) {
     this.#session = session;
+    this.#queues = queues;
     this.#thread = thread;
     this.#onClosed = onClosed;
     this.#timer = setInterval(() => this.#beat(), beatMs).unref();
@@ -100,6 +117,7 @@ export class BoundClient implements SessionStandIn {
       // The client's clock is read first, so a pause between the two only makes the proof older.
       const steady = performance.now() - (steadyMs() - provedAt);
       this.#session.prove({ steady, wall: this.#read(cells.provedWall) });
+      this.#readListings();
     }
     const resumes = this.#read(cells.resumes);
     if (resumes === this.#seenResumes) return;
@@ -147,13 +165,29 @@ export class BoundClient implements SessionStandIn {
   #post(): void {
     if (this.#terms === null) return;
     const terms: ThreadTerms = { ...this.#terms, names: hostNames.list(), isBound: this.isBound };
-    this.#thread.postMessage(terms);
+    if (this.#listings !== undefined) return this.#thread.postMessage(terms);
+    const { port1, port2 } = new (threads().MessageChannel)();
+    this.#listings = port1;
+    this.#thread.postMessage({ ...terms, listings: port2 }, [port2]);
+  }
+
+  /** Tells the holders whose znodes are gone, because the hub's notices wait for the event loop. */
+  #readListings(): void {
+    while (this.#listings !== undefined) {
+      const listing = threads().receiveMessageOnPort(this.#listings)?.message as SessionListing;
+      if (listing === undefined) return;
+      const kept = new Set(listing.ephemerals);
+      this.#hasPlace = listing.hasPlace;
+      this.#queues.removeAll("/", (czxid) => czxid <= listing.zxid && !kept.has(czxid));
+    }
   }
 
   #endSession(): void {
     this.#write(cells.isOver, 1);
     this.watchdog?.update(this, null);
     this.#terms = null;
+    this.#listings?.close();
+    this.#listings = undefined;
     this.#seenResumes = 0;
     this.#releases = new Releases();
   }
@@ -161,6 +195,7 @@ export class BoundClient implements SessionStandIn {
   #beat(): void {
     this.#session.look();
     this.#logBlock();
+    this.#hasPlace = true;
     this.#beatAt = steadyMs();
     this.#beatOf = this.#terms?.id;
     this.#write(cells.beatAt, this.#beatAt);
@@ -184,7 +219,7 @@ export class BoundClient implements SessionStandIn {
     const block = `copse: the event loop was blocked for ${ms} ms`;
     if (this.#beatOf !== this.#terms?.id)
       console.warn(`${block}, and the session is lost: ${this.#whyLost(ms)}`);
-    else if (this.#read(cells.provedAt) > this.#beatAt)
+    else if (this.#read(cells.provedAt) > this.#beatAt && (this.#hasPlace || this.isBound))
       console.warn(
         `${block}; ${this.isBound ? "bindToProcess" : this.#name} has kept the session alive`,
       );
@@ -195,6 +230,8 @@ export class BoundClient implements SessionStandIn {
   }
 
   #whyLost(blockMs: number): string {
+    if (!this.#hasPlace && !this.isBound)
+      return `it had no lock, job or key. To keep such a session too, call ${bindCall}`;
     const limit = `blockedMsMax is ${this.blockedMsMax}`;
     if (blockMs > this.blockedMsMax) return limit;
     if (this.#release !== null && steadyMs() - this.#release.at > this.blockedMsMax)

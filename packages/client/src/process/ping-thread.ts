@@ -10,9 +10,10 @@
 import process from "node:process";
 import type { Worker } from "node:worker_threads";
 import { acrossCopies } from "../across-copies.ts";
+import type { QueueListeners } from "../following/queue-notices.ts";
 import type { ClientSession } from "../session/session.ts";
 import { knownNames } from "../transport/known-names.ts";
-import { BoundClient } from "./bound-client.ts";
+import { BoundClient, bindCall } from "./bound-client.ts";
 import { dialWays } from "./dial-ways.ts";
 import { type NodeSettings, nodeSettings } from "./node-settings.ts";
 import { blockedShare, cells, runThread } from "./thread.ts";
@@ -27,6 +28,13 @@ interface RunningThread {
 
 /** Spares a program that opens a client for each request a new thread each time. */
 const idleMsMax = 5_000;
+/**
+ * With less, V8 may abort the whole process. A thread that later gets no addresses for its
+ * WebSocket only ends itself.
+ */
+const addressBytesMin = 2 ** 30;
+/** V8 would reserve 512 MB, for a few functions. */
+const resourceLimits = { codeRangeSizeMb: 16 };
 
 export class PingThread {
   /** By session, because a client may have wrappers. */
@@ -34,27 +42,36 @@ export class PingThread {
   #running: RunningThread | null = null;
   #idle: NodeJS.Timeout | undefined;
   /** After a failure, only `bindToProcess` tries again. */
-  #hasFailed = false;
+  #failure: string | null = null;
   /** A listener of a signal may close its client, which must not stop the thread. */
   isExiting = false;
 
+  /** What a program must do to get its pings. */
+  get advice(): string {
+    if (process.permission?.has("worker") === false) return "start Node with --allow-worker";
+    return this.#failure ?? `call ${bindCall}`;
+  }
+
   /** Where no thread can run, the client goes on without it. */
-  offer(session: ClientSession): void {
-    if (this.#hasFailed) return;
+  offer(session: ClientSession, queues: QueueListeners): void {
+    if (this.#failure !== null) return;
     try {
-      this.add(session);
-    } catch {
-      this.#hasFailed = true;
+      this.add(session, queues);
+    } catch (error) {
+      this.#failure = String(error);
     }
   }
 
   /** @throws the runtime's error if it can't start a thread */
-  add(session: ClientSession): RunningThread & { readonly client: BoundClient } {
+  add(
+    session: ClientSession,
+    queues: QueueListeners,
+  ): RunningThread & { readonly client: BoundClient } {
     clearTimeout(this.#idle);
     this.#running ??= this.#start();
     let client = this.clients.get(session);
     if (client === undefined) {
-      client = new BoundClient(session, this.#running.worker, () => this.#remove(session));
+      client = new BoundClient(session, queues, this.#running.worker, () => this.#remove(session));
       this.clients.set(session, client);
       client.update(session.state === "connected");
     }
@@ -62,10 +79,12 @@ export class PingThread {
   }
 
   #start(): RunningThread {
+    if (freeAddressBytes() < addressBytesMin)
+      throw new Error("the limit of ulimit -v leaves no room for a thread, which needs 6 GiB");
     const worker = newWorker(nodeSettings());
     const fail = (why: unknown): void => {
       if (this.#running?.worker !== worker) return;
-      this.#hasFailed = true;
+      this.#failure = String(why);
       if ([...this.clients.values()].some(({ isBound }) => isBound))
         console.error(
           `copse: the thread of bindToProcess has failed, so no client is bound: ${why}`,
@@ -103,6 +122,20 @@ export function pingThread(): PingThread {
   return acrossCopies("thread", new PingThread());
 }
 
+/** Infinity without a limit, and where Linux's files don't tell. */
+function freeAddressBytes(): number {
+  const numberIn = (file: string, pattern: RegExp): number => {
+    const text = process.getBuiltinModule("node:fs").readFileSync(`/proc/self/${file}`, "latin1");
+    return Number(pattern.exec(text)?.[1] ?? Number.POSITIVE_INFINITY);
+  };
+  try {
+    const limit = numberIn("limits", /^Max address space +(\d+)/m);
+    return Number.isFinite(limit) ? limit - 1024 * numberIn("status", /^VmSize:\s+(\d+)/m) : limit;
+  } catch {
+    return Number.POSITIVE_INFINITY;
+  }
+}
+
 function newWorker(settings: NodeSettings): Worker {
   const { flags, variables, proxy } = settings;
   const { NODE_OPTIONS: _, ...env } = { ...process.env, ...variables, ...proxy };
@@ -114,7 +147,8 @@ function newWorker(settings: NodeSettings): Worker {
   try {
     // With streams of its own, it adds no listeners to those of the process.
     const streams = { stdout: true, stderr: true };
-    return new threads.Worker(code, { eval: true, env, execArgv: [...flags], ...streams });
+    const options = { eval: true, env, execArgv: [...flags], resourceLimits, ...streams };
+    return new threads.Worker(code, options);
   } catch (error) {
     // Node names the flags that apply to the whole process anyway. They differ by version.
     const others = flags.filter((flag) => !String(error).includes(flag));

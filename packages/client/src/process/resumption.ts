@@ -10,6 +10,6 @@ export interface Resumption {
 }
 
 export function resumptionOf({ facts, urls }: ClientSession): Resumption {
-  const ping = JSON.stringify({ id: 1, op: "ping", session: facts.credentials });
+  const ping = JSON.stringify({ id: 1, op: "ping", session: facts.credentials, lists: true });
   return { urls, ping, greeting: JSON.stringify(facts.greeting(1, [])) };
 }

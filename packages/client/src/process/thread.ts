@@ -5,11 +5,13 @@
  *
  * Invariants:
  * - It records a proof of life only for an answer of the hub, with the time of the request.
+ * - Without `bindToProcess`, it stops pinging for a block in which the session has no place.
  * - `blockedMsMax` limits one block, and the wait of one release, but no series of blocks.
  * - A bundle has no file to start a thread from, so the thread runs the text of `runThread`. That
  *   function uses no name from outside, and no syntax that a bundler replaces with a helper: no
  *   class, async function, spread or named function.
  */
+import type { MessagePort } from "node:worker_threads";
 import type { NameList } from "../transport/known-names.ts";
 import type { DialWay } from "./dial-ways.ts";
 import type { Resumption } from "./resumption.ts";
@@ -37,6 +39,8 @@ export const blockedShare: number = 1 / 8;
 export interface ThreadTerms extends Resumption {
   readonly id: string;
   readonly memory: BigInt64Array;
+  /** For each `SessionListing`. Only the first terms of a session have it. */
+  readonly listings?: MessagePort | undefined;
   readonly cluster: string | null;
   /** The addresses that the client has found for its URLs. */
   readonly names?: NameList;
@@ -50,6 +54,14 @@ export interface ThreadTerms extends Resumption {
   readonly isCloseSent?: boolean;
 }
 
+/** What the session had when the hub confirmed a side ping. */
+export interface SessionListing {
+  readonly zxid: number;
+  /** The czxids of its ephemerals. */
+  readonly ephemerals: readonly number[];
+  readonly hasPlace: boolean;
+}
+
 export interface NameDoubt {
   /** Set when a dial has failed, so that names are looked up again. */
   hasFailed: boolean;
@@ -57,7 +69,10 @@ export interface NameDoubt {
 
 interface KeptSession {
   terms: ThreadTerms;
+  readonly listings: MessagePort | undefined;
   timer: ReturnType<typeof setInterval>;
+  /** The beat before the last block in which the session had no place. */
+  placelessBeatAt: number;
   /** False while the client keeps its own session. */
   isHelping: boolean;
   /** When the event loop was last seen blocked. */
@@ -68,7 +83,7 @@ interface KeptSession {
   opening: WebSocket[];
   redialAt: number;
   /** The request that has no answer yet. */
-  sent: { readonly at: number; readonly wall: number } | null;
+  sent: { readonly at: number; readonly wall: number; readonly beatAt: number } | null;
   /** For the next dial or ping, or for giving up on an answer. */
   dueAt: number;
   /** Selects the URL. */
@@ -80,9 +95,8 @@ interface KeptSession {
   closesAt: number;
 }
 
-interface ThreadReply {
+interface ThreadReply extends Partial<SessionListing> {
   readonly id: number;
-  readonly zxid?: number;
   readonly error?: { readonly code: string };
   readonly cluster?: string;
   readonly resumed?: boolean;
@@ -150,7 +164,8 @@ export function runThread(
       // If the client can't connect between its blocks, only an expiry frees a released lock.
       const releaseAt = steps.read(kept, cell.isConnected) ? 0 : steps.read(kept, cell.releaseAt);
       const isTooLong = !terms.close && steps.now() - (releaseAt || beatAt) > terms.blockedMsMax;
-      if (isTooLong || (kept.socket === null && !isNeeded)) {
+      const isPlaceless = !terms.isBound && kept.placelessBeatAt === beatAt;
+      if (isTooLong || isPlaceless || (kept.socket === null && !isNeeded)) {
         kept.isHelping = false;
         return steps.hangUp(kept);
       }
@@ -219,7 +234,7 @@ export function runThread(
     },
 
     send(kept: KeptSession, text: string): void {
-      kept.sent = { at: steps.now(), wall: Date.now() };
+      kept.sent = { at: steps.now(), wall: Date.now(), beatAt: steps.read(kept, cell.beatAt) };
       // A resume waits for the members' disks. If every member has failed, the hub may be slow.
       const isPatient = kept.way === "resuming" || kept.failures >= kept.terms.urls.length;
       kept.dueAt = kept.sent.at + kept.terms.timeoutMs / (isPatient ? 3 : 6);
@@ -242,6 +257,9 @@ export function runThread(
       if (reply.resumed) kept.way = "resumed";
       else if (reply.error || reply.zxid === undefined || kept.way === "resuming")
         return steps.lost(kept);
+      if (reply.hasPlace === false) kept.placelessBeatAt = sent.beatAt;
+      // Before the proof, which makes the client read it.
+      if (reply.ephemerals && kept.listings) kept.listings.postMessage(reply);
       steps.write(kept, cell.provedWall, sent.wall);
       steps.write(kept, cell.provedAt, sent.at);
       kept.sent = null;
@@ -292,6 +310,8 @@ export function runThread(
     if ("outcome" in terms) return;
     const kept: KeptSession = sessions.get(terms.id) || {
       terms,
+      listings: terms.listings,
+      placelessBeatAt: -1,
       timer: setInterval(() => steps.tick(kept), Math.min(tickMsMax, terms.timeoutMs / 32)),
       isHelping: false,
       blockedAt: -1,

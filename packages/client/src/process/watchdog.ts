@@ -24,7 +24,7 @@ const script = [
   "exec >/dev/null",
   "while read -r line; do last=$line; done",
   '[ -n "$last" ] || exit 0',
-  'for try in 1 2; do echo "$last" | "$@" -e "$CLOSE_ORPHANS"; [ $? -gt 128 ] || break; done',
+  'for try in 1 2; do echo "$last" | "$@" -e "eval(process.env.CLOSE_ORPHANS)"; [ $? -gt 128 ] || break; done',
 ].join("; ");
 
 export class Watchdog {

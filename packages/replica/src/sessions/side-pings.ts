@@ -17,6 +17,7 @@ import {
   type RawMessage,
   refuse,
 } from "@copse/protocol";
+import { folderName } from "@copse/protocol/internal";
 import type { Session, Tree } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";
 import type { ReadBarrier, Waits } from "../answers/waits.ts";
@@ -42,7 +43,7 @@ export interface SidePingsState {
   readonly sessions: Pick<Sessions, "touchFromSide" | "connectionOf">;
   readonly notices: Pick<QueueNotices, "isOnlyWaiting">;
   readonly keepAlive: (connection: number) => void;
-  readonly answers: Pick<Answers, "answered" | "deadline" | "done">;
+  readonly answers: Pick<Answers, "answered" | "deadline">;
   readonly roster: Pick<Roster, "cluster">;
 }
 
@@ -52,6 +53,8 @@ interface SidePing {
   readonly key: NonNullable<Connect["session"]>;
   /** The client isn't blocked, and only checks that its thread can reach the hub. */
   readonly isTrial: boolean;
+  /** The client asks for its ephemerals, because it can't hear notices. */
+  readonly lists: boolean;
 }
 
 const elsewhere: TurnedAway = {
@@ -73,7 +76,8 @@ export class SidePings {
     if (isRefusal(decoded) || decoded.session === null)
       return connection.close(closeCode.malformed, "the first message must be connect");
     connection.hold("connect");
-    const ping = { connection, id, key: decoded.session, isTrial: members["trial"] === true };
+    const [isTrial, lists] = [members["trial"] === true, members["lists"] === true];
+    const ping = { connection, id, key: decoded.session, isTrial, lists };
     const refusal = availability.refusal(false);
     if (refusal !== null) this.#refuse(ping, { refusal, closes: closeCode.unavailable });
     else if (this.#sessionOf(ping) !== undefined) this.#count(ping);
@@ -91,7 +95,7 @@ export class SidePings {
   }
 
   #confirm(ping: SidePing): void {
-    const { answers, sessions, notices, keepAlive } = this.#state;
+    const { answers, sessions, notices, keepAlive, tree } = this.#state;
     const { connection, id } = ping;
     const refused = this.#judge(ping);
     if (refused !== null) return this.#refuse(ping, refused);
@@ -100,7 +104,8 @@ export class SidePings {
     const own = sessions.connectionOf(ping.key.id);
     if (own !== undefined && !notices.isOnlyWaiting(own)) keepAlive(own.number);
     answers.answered("ping", connection);
-    connection.reply(id, answers.done(connection));
+    const fields = ping.lists ? listingOf(tree, this.#sessionOf(ping)!) : "";
+    connection.reply(id, connection.replies.body(tree.zxid, fields));
     connection.close(closeCode.sessionClosed, "answered");
   }
 
@@ -132,4 +137,13 @@ export class SidePings {
     connection.reply(id, connection.replies.refused(tree.zxid, refusal, roster.cluster));
     connection.close(closes, refusal.message);
   }
+}
+
+function listingOf(tree: Tree, session: Session): string {
+  const znodes = [...session.ephemerals.after(null)].map((path) => tree.find(path)!);
+  // A job from a plain create may have any name, and so may its lease.
+  const hasPlace = znodes.some(
+    (znode) => tree.queues.placeOf(znode) !== undefined || znode.parent!.name === folderName.leases,
+  );
+  return `,"ephemerals":[${znodes.map(({ czxid }) => czxid)}],"hasPlace":${hasPlace}`;
 }

@@ -15,9 +15,9 @@ import {
   SnapshotStore,
 } from "@copse/log";
 import { emptyConfiguration, type MemberId } from "@copse/raft";
-import { apply, decodeTxns, type MemberRow, SnapshotWriter, type Tree } from "@copse/tree";
+import { apply, decodeTxns, type MemberRow, SnapshotWriter, Tree } from "@copse/tree";
 import { ChangeBuffer } from "../following/change-buffer.ts";
-import { foundingPlace } from "../order/order.ts";
+import { foundingPlace, type OrderedEntry } from "../order/order.ts";
 import { txnsOf } from "../order/proposals.ts";
 import { orderedEntry } from "../order/stamp.ts";
 import type { PeerAddress } from "../ports.ts";
@@ -63,6 +63,18 @@ export function readSnapshot(
   return { tree, place: { index: head.index, term: head.term }, head };
 }
 
+export function applyEntry(tree: Tree, { index, payload, time, term }: OrderedEntry): void {
+  if (payload !== "") for (const txn of decodeTxns(txnsOf(payload))) apply(tree, txn, time, term);
+  tree.index = index;
+}
+
+/** The state of a snapshot's pieces, or the empty state. @throws Error if they are incomplete */
+export function treeOfPieces(pieces: readonly string[]): Tree {
+  const restorer = new SnapshotRestorer(new ChangeBuffer(0, 0));
+  for (const piece of pieces) restorer.add(piece);
+  return restorer.finish() ?? new Tree();
+}
+
 export interface DirectoryState extends StoredState {
   readonly recovered: RecoveredLog;
   /** Last entries that may not be on a majority. */
@@ -77,11 +89,7 @@ export interface DirectoryState extends StoredState {
 export function readDirectory(disk: Disk, directory: string): DirectoryState {
   const { tree, recovered } = recoverState(readOnly(disk), directory, () => new ChangeBuffer(0, 0));
   const { snapshot, entries, hardState } = recovered;
-  for (const entry of entries) {
-    const { payload, time, term } = orderedEntry(entry);
-    if (payload !== "") for (const txn of decodeTxns(txnsOf(payload))) apply(tree, txn, time, term);
-    tree.index = entry.index;
-  }
+  for (const entry of entries) applyEntry(tree, orderedEntry(entry));
   const index = snapshot.index + entries.length;
   const term = Math.max(hardState.term, entries[entries.length - 1]?.term ?? snapshot.term);
   return {

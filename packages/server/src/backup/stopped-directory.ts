@@ -102,7 +102,13 @@ export function recoverAlone(
     const { member } = identity;
     const before = await replaceFiles(path, "recovery", async (folder) => {
       await written(folder, token, state, [member]);
-      writeIdentity(folder, { directory: token, cluster, member, isRestored: true });
+      writeIdentity(folder, {
+        directory: token,
+        cluster,
+        member,
+        isRestored: true,
+        restoredAt: Date.now(),
+      });
     });
     giveToOwner(path);
     const { zxid, root } = state.tree;

@@ -1,6 +1,7 @@
 /**
  * A copy of the hub's revocations beside the file `had-data`. A restored hub has only the
- * revocations of its backup, but the same keys, so its member repeats the others as an admin.
+ * revocations of its backup, but the same keys, so its member repeats the others as an admin. So
+ * does a member without `had-data`, because nothing then shows that its data is no older copy.
  *
  * Invariants:
  * - Until they are repeated, this member refuses their tokens itself, and leaves the file alone.
@@ -20,7 +21,8 @@ import {
 import type { ClientSockets } from "../clients/client-sockets.ts";
 import { InnerClient } from "../clients/over-http/inner-client.ts";
 import { ConfigError } from "../config-error.ts";
-import { hadDataFilesOf } from "../disk/had-data-place.ts";
+import { noteOf } from "../disk/had-data.ts";
+import { hadDataFilesOf, temporaryOf } from "../disk/had-data-place.ts";
 import { makeFolder, syncFolder } from "../disk/sync-folder.ts";
 import type { FaultSource, MemberFault } from "../fault.ts";
 import type { ServerConfig } from "../settings/config.ts";
@@ -39,7 +41,7 @@ export class KeptRevocations implements FaultSource {
   readonly #config: ServerConfig;
   readonly #file: string | undefined;
   readonly #found: RevocationsFile | null;
-  readonly #isRestored: boolean;
+  readonly #mayBeOlder: boolean;
   /** Those of the file, until it is known that the hub has them. */
   #unconfirmed: Revocations | null = null;
   #member: Member | null = null;
@@ -53,7 +55,8 @@ export class KeptRevocations implements FaultSource {
   /** @throws ConfigError if the file can't be read */
   constructor(config: ServerConfig, isRestored: boolean) {
     this.#config = config;
-    this.#isRestored = isRestored;
+    const note = noteOf(config);
+    this.#mayBeOlder = isRestored || !(note?.index || note?.zxid);
     this.#awaitsPeers = isRestored;
     const files = hadDataFilesOf(config).map((file) => `${file}.revocations`);
     [this.#file] = files;
@@ -67,7 +70,7 @@ export class KeptRevocations implements FaultSource {
   /** True while the hub may lack some of them. */
   get isPending(): boolean {
     if (this.#unconfirmed === null) return false;
-    return this.#isRestored || this.#member?.cluster !== this.#found!.cluster;
+    return this.#mayBeOlder || this.#member?.cluster !== this.#found!.cluster;
   }
 
   /** A read-only member can only refuse. */
@@ -138,7 +141,7 @@ export class KeptRevocations implements FaultSource {
     this.#hasFile ||= revocations.size > 0;
     try {
       if (this.#hasFile)
-        writeRevocations(file, {
+        writeRevocations(file, temporaryOf(file, this.#config), {
           format: fileFormat,
           cluster: member.cluster,
           revocations: revocations.all(),
@@ -173,9 +176,9 @@ function readRevocations(file: string): RevocationsFile | null {
   }
 }
 
-function writeRevocations(file: string, content: RevocationsFile): void {
+function writeRevocations(file: string, temporary: string, content: RevocationsFile): void {
   makeFolder(dirname(file));
-  writeFileSync(`${file}.tmp`, `${JSON.stringify(content)}\n`, { flush: true });
-  renameSync(`${file}.tmp`, file);
+  writeFileSync(temporary, `${JSON.stringify(content)}\n`, { flush: true });
+  renameSync(temporary, file);
   syncFolder(dirname(file));
 }

@@ -1,19 +1,24 @@
 /**
  * Keeps the file `had-data` up to date while the member runs.
  *
- * Invariant: the file is replaced as a whole, by one write at a time.
+ * Invariants:
+ * - The file is replaced as a whole, by one write at a time.
+ * - It vouches only for data that has been checked against the former note, and has all
+ *   revocations that this member has kept.
  */
 import { rename, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { setTimeout as after } from "node:timers/promises";
 import type { Member } from "@copse/replica";
 import type { FaultSource, MemberFault } from "../fault.ts";
 import type { ServerConfig } from "../settings/config.ts";
-import { noteText, readNote } from "./had-data.ts";
-import { hadDataFilesOf, needsHadData } from "./had-data-place.ts";
+import { type DataNote, noteOf, noteText, refuseOlderLog } from "./had-data.ts";
+import { hadDataFilesOf, needsHadData, temporaryOf } from "./had-data-place.ts";
 import { makeFolder, syncFolder } from "./sync-folder.ts";
 
 /** Each write is synced, and may share its disk with the log. */
 const pauseMs = 500;
+const lookMs = 5;
 
 export class HadDataWriter implements FaultSource {
   readonly #config: ServerConfig;
@@ -21,19 +26,41 @@ export class HadDataWriter implements FaultSource {
   readonly #directory: string;
   readonly #file: string | undefined;
   /** After a crash, a member learns only later how much of its log is committed. */
-  readonly #notedIndex: number;
+  readonly #noted: DataNote | null;
+  readonly #kept: { readonly isPending: boolean };
+  readonly #isNeeded: boolean;
+  #isChecked: boolean;
   #written: string | null = null;
   #triedAt = Number.NEGATIVE_INFINITY;
   #writing: Promise<void> | null = null;
   faults: readonly MemberFault[] = [];
 
-  constructor(config: ServerConfig, member: Member, directory: string) {
+  constructor(
+    config: ServerConfig,
+    member: Member,
+    directory: string,
+    kept: { readonly isPending: boolean },
+  ) {
     this.#config = config;
     this.#member = member;
-    this.#directory = directory;
+    this.#directory = config.outside?.place ?? directory;
+    this.#kept = kept;
+    this.#isNeeded = needsHadData(config);
+    this.#isChecked = config.outside === null;
     [this.#file] = hadDataFilesOf(config);
-    const note = this.#file === undefined ? null : readNote(this.#file);
-    this.#notedIndex = note?.directory === directory ? note.index : 0;
+    const note = noteOf(config);
+    this.#noted = note?.directory === directory ? note : null;
+  }
+
+  /**
+   * Waits until the member has applied an external engine's log up to `index`.
+   * @throws ConfigError if that log is older than the note
+   */
+  async check(index: number): Promise<void> {
+    if (this.#isChecked) return;
+    while (this.#member.tree.index < index) await after(lookMs, undefined, { ref: false });
+    refuseOlderLog(this.#config, this.#member);
+    this.#isChecked = true;
   }
 
   /** True if no file names other data, as far as this member can change that. */
@@ -47,27 +74,30 @@ export class HadDataWriter implements FaultSource {
 
   async flush(): Promise<void> {
     while (this.#writing !== null) await this.#writing;
-    const { cluster } = this.#member;
-    if (cluster === "" || !needsHadData(this.#config)) return;
-    const index = Math.max(this.#notedIndex, this.#member.order.durablyCommitted);
-    const text = noteText({ cluster, directory: this.#directory, index });
-    if (text === this.#written) return;
+    const { cluster, tree } = this.#member;
+    if (cluster === "" || !this.#isNeeded || !this.#isChecked || this.#kept.isPending) return;
+    const stored = this.#config.outside === null ? this.#member.order.durablyCommitted : tree.index;
+    const index = Math.max(this.#noted?.index ?? 0, stored);
+    const zxid = Math.max(this.#noted?.zxid ?? 0, tree.zxid);
+    const note = { cluster, directory: this.#directory, index, zxid };
+    if (noteText(note) === this.#written) return;
     this.#triedAt = performance.now();
-    this.#writing = this.#write(text).catch((error: Error) => this.#fail(error.message));
+    this.#writing = this.#write(note).catch((error: Error) => this.#fail(error.message));
     await this.#writing;
     this.#writing = null;
   }
 
-  async #write(text: string): Promise<void> {
+  async #write(note: DataNote): Promise<void> {
     const file = this.#file;
     if (file === undefined) throw new Error("this user has no state folder outside the data");
     const isFirst = this.#written === null;
     if (isFirst && file !== this.#config.hadDataFile) makeFolder(dirname(file));
-    await writeFile(`${file}.tmp`, text, { flush: true });
-    await rename(`${file}.tmp`, file);
+    const temporary = temporaryOf(file, this.#config);
+    await writeFile(temporary, noteText({ ...note, time: Date.now() }), { flush: true });
+    await rename(temporary, file);
     // Later, a rename that a power cut undoes only leaves an earlier entry.
     if (isFirst) syncFolder(dirname(file));
-    this.#written = text;
+    this.#written = noteText(note);
     this.faults = [];
   }
 

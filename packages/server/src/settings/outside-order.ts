@@ -5,6 +5,10 @@ import type { MemberFault } from "../fault.ts";
 
 export interface OutsideOrder extends Mesh {
   readonly name: EngineName;
+  /** Names the cluster in this engine, whatever the engine's addresses. */
+  readonly place: string;
+  /** The flags with which a command reaches that cluster. */
+  readonly recoverFlags: string;
   readonly compactionFailure?: string | null;
   start(member: FedMember): void;
   stop(): Promise<void>;

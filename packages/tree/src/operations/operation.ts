@@ -108,7 +108,7 @@ function create(
   const checksKind =
     isEphemeral && work.format >= txnFormat.lockKinds && (mode.isOfLock || isOfZookeeper(session));
   const refusal =
-    (checksKind ? otherKindRefusal(tree, path, session) : null) ??
+    (checksKind ? otherKindRefusal(work, path, session) : null) ??
     limitRefusal(work, write, path, missing.length, session) ??
     (setting === null
       ? quotaRefusal(work, path, znodes, bytes)
