@@ -10,6 +10,4 @@ export interface FedMember {
   readonly time: () => number;
   /** The caller must close it. */
   readonly readState: () => SnapshotReading;
-  /** Resolves with false if the member refuses a log that ends at this index as too old. */
-  readonly accepts?: (index: number) => Promise<boolean>;
 }

@@ -47,7 +47,7 @@ it.each(pairs)("[L24] beside a %s, a %s is refused until that has ended", async 
       new RegExp(`BAD_ARGUMENTS: the path is in use by an? ${kindOf(first)}`),
     );
   await hub.until(held!.close());
-  // The folder of an election or of a lock with Curator's names stays, because Curator expects that.
+  // These folders stay, because Curator expects that.
   if (/Curator|election/.test(first)) await hub.until(one.delete(path));
   expect(await hub.until(takes[second]!(other))).not.toBeNull();
 });

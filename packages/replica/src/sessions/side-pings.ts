@@ -17,7 +17,7 @@ import {
   type RawMessage,
   refuse,
 } from "@copse/protocol";
-import { folderName } from "@copse/protocol/internal";
+import { encodeFields, folderName } from "@copse/protocol/internal";
 import type { Session, Tree } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";
 import type { ReadBarrier, Waits } from "../answers/waits.ts";
@@ -145,5 +145,5 @@ function listingOf(tree: Tree, session: Session): string {
   const hasPlace = znodes.some(
     (znode) => tree.queues.placeOf(znode) !== undefined || znode.parent!.name === folderName.leases,
   );
-  return `,"ephemerals":[${znodes.map(({ czxid }) => czxid)}],"hasPlace":${hasPlace}`;
+  return encodeFields({ ephemerals: znodes.map(({ czxid }) => czxid), hasPlace });
 }

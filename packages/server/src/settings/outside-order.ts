@@ -10,7 +10,8 @@ export interface OutsideOrder extends Mesh {
   /** The flags with which a command reaches that cluster. */
   readonly recoverFlags: string;
   readonly compactionFailure?: string | null;
-  start(member: FedMember): void;
+  /** @param accepts resolves with false if a log that ends at this index is too old */
+  start(member: FedMember, accepts: (index: number) => Promise<boolean>): void;
   stop(): Promise<void>;
 }
 
