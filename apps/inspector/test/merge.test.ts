@@ -1,6 +1,7 @@
 /** A merge of JSON has the changes of both sides, each at its own key or item, or is a conflict. */
 
-import { merge } from "@copse/analysis/merge";
+import { decidedFor } from "@copse/analysis/line-merge";
+import { merge, mergeAgain } from "@copse/analysis/merge";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isFull, sized } from "../../../test/support/sizes.ts";
@@ -28,6 +29,13 @@ it.each<[string, unknown, unknown, unknown, unknown]>([
   ],
   ["two new keys", {}, { a: 1 }, { b: 1 }, { a: 1, b: 1 }],
   ["a new order of keys", { a: 1, b: 1 }, { b: 1, a: 1 }, { a: 2, b: 1 }, { b: 1, a: 2 }],
+  [
+    "two new orders of keys",
+    { b: 1, a: 2, c: 1 },
+    { a: 1, b: 1, c: 1 },
+    { c: 2, b: 1, a: 2 },
+    { c: 2, b: 1, a: 1 },
+  ],
   ["two fields of one item", [item("a")], [item("a", 1)], [item("a", 0, 1)], [item("a", 1, 1)]],
   ["an item that was replaced", [item("a")], [item("a", 1)], [item("b")], null],
   ["both ends of a list", [1, 2], [0, 1, 2], [1], [0, 1]],
@@ -101,4 +109,22 @@ it("gives each generated change to its own part", async ({ annotate }) => {
   await fc.assert(property, { numRuns: sized(500, 6_000) });
   if (isFull) await annotate(`merges: ${JSON.stringify(counts)}`);
   expect(counts.refused).toBeLessThan(counts.right / 3);
+});
+
+it.each<[string, unknown, unknown, unknown, unknown, unknown]>([
+  ["another key", { a: 0, b: 0 }, { a: 1, b: 0 }, { a: 2, b: 0 }, { a: 2, b: 5 }, { a: 1, b: 5 }],
+  ["a new last key", { a: 0 }, { a: 1 }, { a: 2 }, { a: 2, b: 5 }, { a: 1, b: 5 }],
+  ["the same key", { a: 0, b: 0 }, { a: 1, b: 1 }, { a: 2, b: 0 }, { a: 3, b: 0 }, { a: 1, b: 1 }],
+  ["my value", { a: 0 }, { a: 1 }, { a: 2 }, { a: 1, b: 5 }, { a: 1, b: 5 }],
+  ["another line", "a\nb\nc", "a\nb\nx", "a\nb\ny", "z\nb\ny", "z\nb\nx"],
+  ["the same line", "a\nb", "a\nx", "a\ny", "a\nz", "a\nx"],
+])("a conflict stays one while they save %s", (_, base, mine, first, second, myChoice) => {
+  const draft = merge(json(base), json(mine), json(first)).text;
+  const { text, hasConflict } = mergeAgain(json(first), draft, json(second));
+  expect(decidedFor("mine", text)).toBe(json(myChoice));
+  expect(text.split("<<<<<<<").length - 1).toBe(Number(hasConflict));
+  expect(hasConflict).toBe(json(myChoice) !== json(second));
+  const { a } = second as { a?: number };
+  if (a === undefined) expect(decidedFor("theirs", text)).toBe(second);
+  else expect(JSON.parse(decidedFor("theirs", text)).a).toBe(a);
 });

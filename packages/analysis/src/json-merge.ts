@@ -171,14 +171,14 @@ function membersOf({ text, node }: MergeSide): NamedSides {
   return new Map(entries.map(([key, member]) => [String(key), { text, node: member }]));
 }
 
-/** Null if both have reordered the keys, each in their own way. */
-function orderOfKeys(parts: Three<NamedSides>): readonly string[] | null {
+/** If both have reordered the keys, their order stays, because it means nothing to programs. */
+function orderOfKeys(parts: Three<NamedSides>): readonly string[] {
   const isShared = (key: string): boolean => parts.every((part) => part.has(key));
   const [base, mine, theirs] = eachOf(parts, (part) =>
     JSON.stringify([...part.keys()].filter(isShared)),
   );
-  if (new Set([base, mine, theirs]).size === 3) return null;
-  const [leading, other] = mine === base ? [parts[2], parts[1]] : [parts[1], parts[2]];
+  const isMine = mine !== base && (theirs === base || theirs === mine);
+  const [leading, other] = isMine ? [parts[1], parts[2]] : [parts[2], parts[1]];
   // A key that only the other side has stays behind its neighbour.
   let run: string[] = [];
   const [first, runs] = [run, new Map<string, string[]>()];

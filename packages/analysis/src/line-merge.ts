@@ -59,6 +59,12 @@ export function markerLinesOf(text: string, withSeparators: boolean): readonly n
   return text.split("\n").flatMap((line, at) => (isMarker(line.trim()) ? at + 1 : []));
 }
 
+/** The text as it would be if one side won each conflict that `marked` has written. */
+export function decidedFor(side: "mine" | "theirs", text: string): string {
+  const conflicts = /^<{7} mine\r?\n(.*?)^={7}\r?\n(.*?)^>{7} theirs\r?\n/gms;
+  return `${text}\n`.replace(conflicts, side === "mine" ? "$1" : "$2").slice(0, -1);
+}
+
 function marked(mine: readonly string[], theirs: readonly string[]): readonly string[] {
   return ["<<<<<<< mine", ...mine, "=======", ...theirs, ">>>>>>> theirs"];
 }

@@ -6,7 +6,7 @@
 import { formatJson } from "@copse/client/subtree-text";
 import { mergeJson } from "./json-merge.ts";
 import { jsonFault, looksLikeJson } from "./kinds.ts";
-import { markDifferences, mergeLines } from "./line-merge.ts";
+import { decidedFor, markDifferences, mergeLines } from "./line-merge.ts";
 
 export interface MergeResult {
   readonly text: string;
@@ -28,6 +28,16 @@ export function merge(base: string, mine: string, theirs: string): MergeResult {
   return one === other
     ? { text: one, hasConflict: false }
     : conflict(formatJson(one), formatJson(other));
+}
+
+/** For a draft with open conflicts, which stay unless their side now agrees with mine. */
+export function mergeAgain(base: string, draft: string, theirs: string): MergeResult {
+  const [one, other] = (["mine", "theirs"] as const).map((side) =>
+    decidedFor(side, merge(base, decidedFor(side, draft), theirs).text),
+  ) as [string, string];
+  const [own, rival] =
+    isDocument(one) && isDocument(other) ? [formatJson(one), formatJson(other)] : [one, other];
+  return own === rival ? { text: other, hasConflict: false } : conflict(own, rival);
 }
 
 function conflict(mine: string, theirs: string): MergeResult {
