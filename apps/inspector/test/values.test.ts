@@ -2,6 +2,7 @@
 // @module-tag ci
 
 import { differencesOf } from "@copse/analysis/differences";
+import { switchedOff } from "@copse/analysis/flag-switch";
 import { withValue } from "@copse/analysis/json-text";
 import { merge } from "@copse/analysis/merge";
 import * as fc from "fast-check";
@@ -124,4 +125,19 @@ describe("a key that occurs twice", () => {
     expect(withValue('{"a":true,"b":1,"a":false}', ["a"], null)).toBe('{"b":1}');
     expect(withValue("[1,1]", [0], null)).toBe("[1]");
   });
+});
+
+it.each([
+  ["on", (source: string) => source],
+  ["off", switchedOff],
+])("names a listed id of 18 digits exactly, in a flag that is %s", (_, turned) => {
+  const listing = (ids: string) =>
+    `{"cart":${turned(`{"share":0,"on":true,"off":false,"for":{"targetingKey":[${ids}]}}`)}}`;
+  const [one, other] = ["123456789012345678", "123456789012345679"];
+  const place = "cart, always on for";
+  expect(differencesOf(listing(`${one},${other}`), listing(one))).toEqual([
+    { place, was: other, is: null },
+  ]);
+  expect(differencesOf(listing(one), listing(other))).toEqual([{ place, was: one, is: other }]);
+  expect(differencesOf(listing(one), "{}")![0]!.was).toContain(one);
 });

@@ -10,7 +10,7 @@ import { formatJson } from "@copse/client/subtree-text";
 import { flagFaultOf, flagKindOf, type JsonFields } from "@copse/protocol/layouts";
 import { changedFields } from "./changed-fields.ts";
 import { isSwitchedOn, switchedOn, withShare } from "./flag-switch.ts";
-import { effectOf, listedIn } from "./flag-words.ts";
+import { effectOf, flagIn, listedIn } from "./flag-words.ts";
 import { hunksOf } from "./hunks.ts";
 import { entriesOf, type JsonNode, sourceOf, treeOf, withValue } from "./json-text.ts";
 
@@ -95,18 +95,18 @@ function contentDifferences(
 
 /** Null unless it concerns a flag. The changes of a flag that is off are told as if it were on. */
 function flagChanges(place: string, was?: string, is?: string): readonly Difference[] | null {
-  const [before, after] = [was && JSON.parse(was), is && JSON.parse(is)];
-  const isFlag = (value: unknown): boolean => flagKindOf(value) !== null;
+  const [before, after] = [was && flagIn(was), is && flagIn(is)];
+  const isFlag = (value: unknown): value is JsonFields => flagKindOf(value) !== null;
   if (!isFlag(before) && !isFlag(after)) return null;
   const whole = [{ place, was: flagInWords(was), is: flagInWords(is) }];
   if (!isFlag(before) || !isFlag(after)) return whole;
   const [old, fresh] = [switchedOn(was!), switchedOn(is!)];
-  const [from, to] = [JSON.parse(old), JSON.parse(fresh)];
+  const [from, to] = [flagIn(old), flagIn(fresh)];
   const isSwitched = isSwitchedOn(before) !== isSwitchedOn(after);
   // Variants park nothing, so switching them on would only hide a state or invent a variant.
   if (flagKindOf(from) === "variants" && flagKindOf(to) === "variants") {
     const hasOff = [before, after].some(({ defaultVariant }) => defaultVariant === "off");
-    if (!isSwitched || (hasOff && from.defaultVariant !== to.defaultVariant)) return null;
+    if (!isSwitched || (hasOff && from["defaultVariant"] !== to["defaultVariant"])) return null;
   }
   const found: Difference[] = isSwitched
     ? [{ place, was: onOrOff(before), is: onOrOff(after) }]
@@ -150,10 +150,10 @@ function onlyIn(flag: JsonFields, other: JsonFields): string | null {
 
 function flagInWords(source: string | undefined): string | null {
   if (source === undefined) return null;
-  const flag = JSON.parse(source);
+  const flag = flagIn(source);
   if (typeof flag === "boolean") return flag ? "on" : "off";
   if (flagKindOf(flag) === null) return formatJson(source, 0);
-  const about = typeof flag.description === "string" ? `: ${flag.description}` : "";
+  const about = typeof flag["description"] === "string" ? `: ${flag["description"]}` : "";
   return `a flag that is ${effectOf(flag)}${about}`;
 }
 
