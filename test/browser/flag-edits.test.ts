@@ -115,6 +115,44 @@ it("saves no text that has a marker of a conflict", async () => {
   expect(await save(page, "/config/text")).toBe("Title\n=======\nb\nc");
 });
 
+it("merges again during a conflict, and saves no repeated key and no new invalid flag", async () => {
+  const textWith = (a: number, z: number, share = 10) =>
+    JSON.stringify({ a, cart: { ...cart, share }, old: { ...cart, share: 110 }, z }, null, 2);
+  await visitValue(page, "/config/again", textWith(0, 0));
+  await button(page, "JSON").click();
+  await button(page, "Edit").click();
+  const editor = page.getByRole("textbox", { name: "Data" });
+  await editor.fill(textWith(1, 0));
+  for (const z of [0, 5]) {
+    await team.admin.set("/config/again", textWith(2, z));
+    await button(page, "Merge both").click();
+    await expectRefused("Line 2 still marks a conflict.");
+  }
+  expect(await editor.getByText("<<<<<<<").count()).toBe(1);
+  await editor.fill(textWith(1, 5).replace('"a": 1,', '"a": 1,\n  "a": 2,'));
+  await expectRefused("Line 3: the key a occurs twice");
+  await editor.fill(textWith(1, 5, 150));
+  await expectRefused("The flag “cart” is invalid: its share must be from 0 to 100.");
+  await editor.fill(textWith(1, 5));
+  expect(await save(page, "/config/again")).toBe(textWith(1, 5));
+});
+
+it("shows a long id, a number beyond the largest, and an id with a space as programs see them", async () => {
+  const beta =
+    '{"share":0,"on":true,"off":false,"for":{"targetingKey":[123456789012345678,"ann"]}}';
+  await visitValue(page, "/config/exact", `{"beta":${beta},"huge":1e400}`);
+  await page.getByText("On for 123456789012345678 or ann").waitFor();
+  expect(await page.getByLabel("huge", { exact: true }).textContent()).toBe("1e400");
+  await page.getByText("What does a user get?").click();
+  for (const [id, answer] of [
+    ["ann", "beta: on"],
+    [" ann", "beta: off"],
+  ] as const) {
+    await page.getByLabel("User id", { exact: true }).fill(id);
+    await page.getByText(answer).waitFor();
+  }
+});
+
 it("begins the flags of an empty znode, and says what a user gets from a draft", async () => {
   await team.admin.create("/config/web/flags", null, { parents: true });
   await visit(page, "/config/web/flags");

@@ -66,7 +66,7 @@ export class FlagTrialView extends PageElement {
       return html`Write each property as name = value, with commas between them.`;
     const context: UserContext = {
       ...Object.fromEntries(pairs.map((pair) => [pair![1]!, pair![2] ?? pair![3]!])),
-      ...(this.user.trim() !== "" && { targetingKey: this.user.trim() }),
+      ...(this.user !== "" && { targetingKey: this.user }),
     };
     const flags = flagSet("/").parse(this.text);
     const names = this.names.map(String);

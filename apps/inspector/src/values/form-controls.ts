@@ -65,7 +65,7 @@ export function numberInput(form: FormState, field: FormField): TemplateResult {
       input.value = present;
       return;
     }
-    form.typing = id;
+    form.typing = input.value === asJsonNumber(input.value) ? null : id;
     const { badInput } = input.validity;
     if (input.value !== "") form.set(place, asJsonNumber(input.value));
     // A half-typed number must not pass for an absent one.

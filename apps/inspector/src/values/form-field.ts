@@ -30,7 +30,7 @@ export interface FormState {
   filter: string;
   /** The number of fields in this render so far. */
   fields: number;
-  /** The id of the field being typed in. "1." is no number yet, and must not be replaced. */
+  /** The id of the field whose unfinished spelling must stay, such as "1e" or an empty line. */
   typing: string | null;
   /** The id of the object that asks for a new key. */
   adding: string | null;

@@ -8,7 +8,7 @@ import {
   switchedOn,
   withShare,
 } from "@copse/analysis/flag-switch";
-import { effectOf, stateOf } from "@copse/analysis/flag-words";
+import { effectOf, flagIn, stateOf } from "@copse/analysis/flag-words";
 import {
   entriesOf,
   type JsonNode,
@@ -20,7 +20,7 @@ import { flagFaultOf } from "@copse/protocol/layouts";
 import { html, noChange, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { icon } from "../parts/icons.ts";
-import { flagKindOf, type JsonFields } from "../parts/kinds.ts";
+import { flagKindOf } from "../parts/kinds.ts";
 import type { Markup } from "../parts/page-element.ts";
 import { asJsonNumber, choiceOf, switchOf } from "./form-controls.ts";
 import {
@@ -46,7 +46,7 @@ export function flagOf(
 ): TemplateResult {
   const { title, node } = field;
   const entries = entriesOf(node);
-  const flag = valueAt(form, node!) as JsonFields;
+  const flag = flagIn(sourceOf(form.text, node!));
   const isOn = isSwitchedOn(flag);
   const control = switchOf(field, isOn, (on) => turn(form, field, on), stateOf(flag));
   // A flag that is off has its share and lists in `metadata`, where they can be prepared.
@@ -107,10 +107,11 @@ function turn(form: FormState, { place, node }: FormField, on: boolean): void {
 
 /** An empty field has the saved share, because a flag without a share would lose its form. */
 function typeShare(form: FormState, place: JsonPlace, event: Event): void {
-  form.typing = idOf(place);
+  const typed = typedIn(event);
+  form.typing = typed === asJsonNumber(typed) ? null : idOf(place);
   const saved = nodeAt(form.baseRoot, place.slice(0, 1));
   const share = saved && shareOf(JSON.parse(sourceOf(form.base, saved)));
-  form.set(place, asJsonNumber(typedIn(event) || String(share ?? 0)));
+  form.set(place, asJsonNumber(typed || String(share ?? 0)));
 }
 
 export function shareButton(form: FormState, field: FormField): Markup {

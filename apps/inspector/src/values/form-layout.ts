@@ -45,7 +45,9 @@ export function fieldOf(form: FormState, field: FormField): Markup {
       "",
       shareButton(form, field),
     );
-  if (type === "number") return rowOf(form, field, numberInput(form, field), "", boundsOf(shape));
+  // A browser's field would be empty for 1e400.
+  if (type === "number" && Number.isFinite(node?.value ?? 0))
+    return rowOf(form, field, numberInput(form, field), "", boundsOf(shape));
   if (type === "string") return rowOf(form, field, stringInput(form, field));
   if (type === "object" && !isDeep && (wanted === type || place.length === 0))
     return objectOf(form, field);

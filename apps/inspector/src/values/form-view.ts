@@ -6,6 +6,7 @@
  *   does not know stay.
  * - Showing a form changes nothing: a default of the schema is a hint, and is never written
  * unasked.
+ * - A field keeps its own spelling only while the text is the one that was typed.
  */
 
 import {
@@ -65,9 +66,14 @@ export class FormView extends PageElement implements FormState {
   caret: FormState["caret"] = null;
   readonly multiline: Set<string> = new Set();
   readonly emptied: Set<string> = new Set();
+  #drafted = "";
 
   protected override shouldUpdate(changed: PropertyValues): boolean {
     return changed.size > 0;
+  }
+
+  protected override willUpdate(): void {
+    if (this.isLocked || this.text !== this.#drafted) this.typing = null;
   }
 
   /** A row can move when it gets its first value, and the browser then takes its focus away. */
@@ -147,6 +153,7 @@ export class FormView extends PageElement implements FormState {
 
   set(place: JsonPlace, json: string | null, isEmptied?: boolean): void {
     const text = withValue(this.text, place, json);
+    this.#drafted = text;
     this.emit("draft", { text, place, isEmptied } satisfies FormDraft);
   }
 

@@ -3,6 +3,7 @@
  *
  * Invariant: what the saved value has already is never a fault, so every value stays editable.
  */
+import { invalidFlagsIn } from "@copse/analysis/flag-faults";
 import { isFolded } from "@copse/analysis/flag-switch";
 import {
   entriesOf,
@@ -12,12 +13,40 @@ import {
   treeOf,
 } from "@copse/analysis/json-text";
 import { markerLinesOf } from "@copse/analysis/line-merge";
+import { repeatedKeysIn } from "@copse/analysis/repeated-keys";
 import type { Edit } from "../model/edit.ts";
-import { flagKindOf, isFields, type JsonFields, parsed } from "../parts/kinds.ts";
+import { flagKindOf, isFields, type JsonFields, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import type { DraftViolation } from "./draft-check.ts";
 
 /** Deeper than any field of a form. */
 const depthMax = 8;
+
+/** The review asks several times in each render. */
+let last: { readonly of: Edit; readonly mistake: string | null } | undefined;
+
+/** A marker of a conflict, or what the command refuses too: a repeated key or an invalid flag. */
+export function mistakeIn(edit: Edit): string | null {
+  const marker = markerIn(edit);
+  if (marker !== null) return `line ${marker} still marks a conflict`;
+  if (last?.of.text !== edit.text || last.of.base !== edit.base || last.of.path !== edit.path)
+    last = { of: { ...edit }, mistake: newRepetitionIn(edit) ?? newInvalidFlagIn(edit) ?? null };
+  return last.mistake;
+}
+
+function newRepetitionIn({ base, text, ownMarkers }: Edit): string | undefined {
+  // A long text is too slow to parse at each keystroke, unless a conflict makes it suspect.
+  if (text.length > jsonUnitsMax && ownMarkers === undefined) return undefined;
+  const drafted = repeatedKeysIn(text);
+  const saved = drafted.length === 0 ? [] : repeatedKeysIn(base);
+  const countIn = (all: typeof saved, key: string): number =>
+    all.filter((one) => one.key === key).length;
+  return drafted.find(({ key }) => countIn(drafted, key) > countIn(saved, key))?.words;
+}
+
+function newInvalidFlagIn({ path, base, text }: Edit): string | undefined {
+  const saved = invalidFlagsIn(path, base);
+  return invalidFlagsIn(path, text).find((fault) => !saved.includes(fault));
+}
 
 /** The line of a marker that a merge has left, or null. */
 export function markerIn({ base, text, ownMarkers }: Edit): number | null {

@@ -5,13 +5,14 @@
  * - The only button that saves is in the review, below the difference that it would write.
  * - A save contains the version and czxid from the start of the edit, so it never overwrites
  *   another change unnoticed.
+ * - What a field shows belongs to that version.
  */
 
 import { jsonFault, looksLikeJson } from "@copse/analysis/kinds";
 import { markerLinesOf } from "@copse/analysis/line-merge";
 import { isCopseError, type LiveZnode } from "@copse/client";
 import { nameOf } from "@copse/client/path";
-import { html, nothing, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
 import type { ValueSchema } from "../model/policies.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
@@ -21,7 +22,7 @@ import { hubName } from "../parts/hub-name.ts";
 import { holdsFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
-import { sentence } from "../parts/sentence.ts";
+import { asSentence, sentence } from "../parts/sentence.ts";
 import type { TextEditor } from "../parts/text-editor.ts";
 import { bytesOfHex, onOneLine } from "../parts/typed-data.ts";
 import { audienceOf, outsidersOf } from "../values/audience.ts";
@@ -29,7 +30,7 @@ import "../values/difference-view.ts";
 import { flagWarnings } from "@copse/analysis/flag-words";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
 import type { FormDraft, FormView } from "../values/form-view.ts";
-import { kindOfPlace, markerIn, unfinishedField } from "../values/unfinished.ts";
+import { kindOfPlace, markerIn, mistakeIn, unfinishedField } from "../values/unfinished.ts";
 import { editStyles } from "./edit-styles.ts";
 
 export class EditView extends PageElement {
@@ -78,8 +79,27 @@ export class EditView extends PageElement {
     return this.model.policies.schemaOf(this.path) ?? null;
   }
 
+  /** True while a field has text that the draft lacks, so it can't follow the hub. */
+  get #isTyping(): boolean {
+    return this.find<FormView>("copse-form")?.typing != null;
+  }
+
+  override willUpdate(changed: PropertyValues<this>): void {
+    const shown = changed.get("znode");
+    if (shown && this.#edit === undefined && this.#isTyping) {
+      const edit = { ...editOf(shown), why: this.#why };
+      if (this.#isOutdated(edit)) this.model.edits.set(this.path, edit);
+    }
+    this.#loadCheck();
+  }
+
+  #isOutdated({ version, czxid }: Edit): boolean {
+    const stat = this.znode?.stat;
+    return stat !== undefined && (stat.version !== version || stat.czxid !== czxid);
+  }
+
   /** The validator is large, so it is loaded with the first draft. */
-  override willUpdate(): void {
+  #loadCheck(): void {
     const schema = this.#schema;
     if (this.#edit === undefined || schema === this.#checkedSchema) return;
     this.#checkedSchema = schema;
@@ -156,18 +176,14 @@ export class EditView extends PageElement {
     Object.assign(edit, { text, emptied });
     this.#why = edit.why;
     edit.problem = null;
-    this.model.setEdit(this.path, text === edit.base ? null : edit);
+    const isKept = text !== edit.base || (this.#isTyping && this.#isOutdated(edit));
+    this.model.setEdit(this.path, isKept ? edit : null);
     this.emit("begun");
   }
 
   #review(edit: Edit): TemplateResult {
-    const { znode } = this;
     // While saving, a new version may be our own.
-    const isOther =
-      znode !== null &&
-      !edit.isSaving &&
-      (znode.stat.version !== edit.version || znode.stat.czxid !== edit.czxid);
-    const theirs = isOther ? znode : null;
+    const theirs = !edit.isSaving && this.#isOutdated(edit) ? this.znode : null;
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       void (theirs === null ? this.#save(edit) : this.#merge(edit, theirs));
@@ -227,7 +243,7 @@ export class EditView extends PageElement {
   }
 
   #isBlocked(edit: Edit): boolean {
-    return edit.isSaving || this.isOff || this.#violation !== null || markerIn(edit) !== null;
+    return edit.isSaving || this.isOff || this.#violation !== null || mistakeIn(edit) !== null;
   }
 
   #warning({ problem }: Edit, theirs: LiveZnode | null): Markup {
@@ -241,9 +257,6 @@ export class EditView extends PageElement {
   }
 
   #fault(edit: Edit): Markup {
-    const marker = markerIn(edit);
-    if (marker !== null)
-      return notice("bad", `This can't be saved. Line ${marker} still marks a conflict.`);
     const violation = this.#violation;
     if (violation !== null) {
       const line = this.isForm
@@ -254,6 +267,8 @@ export class EditView extends PageElement {
         `This can't be saved. ${line}${violation.pointer || "The value"} ${violation.problem}.`,
       );
     }
+    const mistake = mistakeIn(edit);
+    if (mistake !== null) return notice("bad", `This can't be saved. ${asSentence(mistake)}`);
     const fault = this.#isJson(edit) ? jsonFault(edit.text) : null;
     return fault === null ? nothing : html`<p class="empty">This is not valid JSON: ${fault}</p>`;
   }
@@ -355,11 +370,12 @@ export class EditView extends PageElement {
   }
 
   async #merge(edit: Edit, theirs: LiveZnode): Promise<void> {
-    const { merge } = await import("@copse/analysis/merge");
+    const { merge, mergeAgain } = await import("@copse/analysis/merge");
     if (edit.isHex || binaryOf(theirs) !== null)
       edit.problem = "Binary data can't be merged: choose one version.";
     else {
-      const { text, hasConflict } = merge(edit.base, edit.text, editable(theirs));
+      const mergeDraft = markerIn(edit) === null ? merge : mergeAgain;
+      const { text, hasConflict } = mergeDraft(edit.base, edit.text, editable(theirs));
       const problem = hasConflict
         ? "Both of you changed the same lines: they are marked in the text. Decide, then save."
         : null;
@@ -371,7 +387,8 @@ export class EditView extends PageElement {
       }
       Object.assign(edit, editOf(theirs), { text, problem, why: edit.why });
     }
-    if (this.#edit === edit) this.model.setEdit(edit.path, edit);
+    if (this.#edit === edit)
+      this.model.setEdit(edit.path, this.isForm && edit.text === edit.base ? null : edit);
   }
 
   #end(edit: Edit, saved: SavedEdit | null): void {
