@@ -6,6 +6,7 @@ export const secondMs = 1_000;
 
 /** Clocks differ, and a time with whole seconds means the end of that second. */
 const aheadMsMax = 60_000;
+const suspectsMax = 20;
 
 /** The time that is shown for a change has whole seconds, and selects the state after it. */
 export function endOfSecond(time: Date): Date {
@@ -37,4 +38,20 @@ export async function reachOf(copse: Copse, path: string, from: Date, to: number
     else had = second;
   }
   return new Date(had * secondMs);
+}
+
+/**
+ * The descendant whose history is shorter than that of the rest of the subtree, or null. It is
+ * usually the znode that has changed most often, so only those are asked.
+ */
+export async function shortestBelow(copse: Copse, path: string): Promise<string | null> {
+  const { changes, complete } = await history(copse, path, { scope: "tree", data: false });
+  const counts = new Map<string, number>();
+  for (const change of changes) counts.set(change.path, (counts.get(change.path) ?? 0) + 1);
+  const busiest = [...counts].sort(([, one], [, other]) => other - one).slice(0, suspectsMax);
+  for (const at of [path, ...busiest.map(([own]) => own)]) {
+    const own = await history(copse, at, { limit: 1, data: false }).catch(() => null);
+    if (own?.complete === complete) return at === path ? null : at;
+  }
+  return null;
 }

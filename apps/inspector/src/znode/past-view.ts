@@ -1,6 +1,6 @@
 /** A subtree as it was at a chosen time. */
 
-import { endOfSecond, isFuture, reachOf } from "@copse/analysis/moments";
+import { endOfSecond, isFuture, reachOf, shortestBelow } from "@copse/analysis/moments";
 import { isCopseError } from "@copse/client";
 import { asOf, history, type PastZnode } from "@copse/client/history";
 import { nameOf } from "@copse/client/path";
@@ -125,7 +125,8 @@ export class PastView extends PageElement {
       async (error: unknown) => {
         if (!isCopseError(error, "NO_HISTORY")) throw error;
         const reach = await reachOf(copse, path, at, time);
-        throw `The history does not reach back that far. It begins at ${timeOf(+reach)}.`;
+        const child = await shortestBelow(copse, path);
+        throw `The history${child === null ? "" : ` of ${child}`} does not reach back that far. It begins at ${timeOf(+reach)}.`;
       },
     );
   }
