@@ -84,7 +84,7 @@ export function changesHash(prefix: string): string {
 function pathOf(place: string): string {
   if (!place.startsWith("n/")) return "/";
   try {
-    return place.slice(1).split("/").map(decodeURIComponent).join("/");
+    return `/${place.slice(2).replace(/\/+$/, "").split("/").map(decodeURIComponent).join("/")}`;
   } catch {
     return "/";
   }

@@ -26,7 +26,7 @@ import {
 } from "@copse/tree";
 import { completeAt, HistoryVisibility } from "@copse/tree/internal";
 import type { Reader } from "./reader.ts";
-import { folded } from "./value-match.ts";
+import { folded, spellingsOf } from "./value-match.ts";
 
 /** Changes that one request checks, and returns. */
 const looksMax = 10_000;
@@ -89,8 +89,9 @@ export function historyPage(tree: Tree, read: HistoryRead, reader: Reader): Fiel
 /** Finds a text in path, author, reason or data. */
 function filterOf(contains: string | null): (change: ZnodeChange, txn: HistoryTxn) => boolean {
   if (contains === null) return () => true;
-  const wanted = folded(contains);
-  const has = (text: string | null): boolean => text !== null && folded(text).includes(wanted);
+  const wanted = spellingsOf(contains);
+  const has = (text: string | null): boolean =>
+    text !== null && wanted.some((one) => folded(text).includes(one));
   const hasData = (state: ZnodeState | null): boolean =>
     state !== null && state.value !== null && has(textOf(state.value));
   return ({ path, was, is }, { by, why }) =>

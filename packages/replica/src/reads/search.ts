@@ -12,7 +12,7 @@ import { isReservation } from "@copse/protocol/layouts";
 import { type Caller, mayDo, statOf, type Tree, type Znode } from "@copse/tree";
 import { publicValue } from "../following/shown-config.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
-import { folded, type MatchingLine, matchIn } from "./value-match.ts";
+import { folded, type MatchingLine, matchIn, spellingsOf } from "./value-match.ts";
 
 export interface Search {
   readonly path: string;
@@ -86,7 +86,7 @@ export function searchValues(
   if (after !== null && namesHidden(tree, path, after, isShown))
     return refuse("BAD_ARGUMENTS", "after names a path that you may not read: search again");
   const levels = levelsBehind(tree, path, after, mayList);
-  const wanted = folded(contains);
+  const wanted = spellingsOf(contains);
   const size = Math.min(limit ?? pathsMax, pathsMax);
   const found = { paths: [] as string[], lines: [] as MatchingLine[], looked: 0 };
   let visits = 0;

@@ -1,6 +1,6 @@
 /**
  * Finds a string in one value, as it is stored or as a person reads it: with the escapes of JSON
- * resolved, and with text that isn't UTF-8 read as Latin-1.
+ * resolved, in either layout of JSON, and with text that isn't UTF-8 read as Latin-1.
  *
  * Invariant: a line number is that of the stored value.
  */
@@ -14,12 +14,19 @@ const bytesAtOnce = 8_192;
 /** A run of escapes, except those of a line break. Its bound limits the stack of the match. */
 const escapes = /(?:\\["\\/t]|\\u(?!000[aA])[\da-fA-F]{4}){1,256}/g;
 
-/** @param wanted `folded` */
-export function matchIn(value: Value, wanted: string): MatchingLine | null {
+/** The text `folded`. If it has a key of JSON, it also comes in the compact and the usual layout. */
+export function spellingsOf(text: string): readonly string[] {
+  const wanted = folded(text);
+  const spaced = (gap: string): string => wanted.replace(/(":|,(?= *"[^"]*":)) */g, `$1${gap}`);
+  return [...new Set([wanted, spaced(""), spaced(" ")])];
+}
+
+/** @param wanted from `spellingsOf` */
+export function matchIn(value: Value, wanted: readonly string[]): MatchingLine | null {
   const text = textOf(value) ?? latin1Of(value);
   const stored = matchingLine(text, wanted);
   // Resolving is slow, and a short escape hides only its own character.
-  const mayHide = text.includes(/["\\/\t]/.test(wanted) ? "\\" : "\\u");
+  const mayHide = text.includes(/["\\/\t]/.test(wanted[0]!) ? "\\" : "\\u");
   if (stored !== null || !mayHide) return stored;
   return matchingLine(text.replace(escapes, resolved), wanted);
 }
@@ -49,9 +56,11 @@ export function folded(text: string): string {
   return text.replaceAll("İ", "i").toLowerCase().replaceAll("ς", "σ");
 }
 
-function matchingLine(text: string, wanted: string): MatchingLine | null {
-  const at = folded(text).indexOf(wanted);
-  if (at < 0) return null;
+function matchingLine(text: string, spellings: readonly string[]): MatchingLine | null {
+  const searched = folded(text);
+  const wanted = spellings.find((one) => searched.includes(one));
+  if (wanted === undefined) return null;
+  const at = searched.indexOf(wanted);
   let line = 1;
   let start = 0;
   for (let end = text.indexOf("\n"); end >= 0 && end < at; end = text.indexOf("\n", start)) {
