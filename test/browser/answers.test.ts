@@ -38,7 +38,7 @@ async function deleteAll(paths: readonly string[]): Promise<void> {
   await team.admin.multi(paths.map((path) => ({ op: "delete", path }) as const));
 }
 
-it("asks for the role of a token, and for the kind of a bare name", async () => {
+it("asks for the role of a token, and completes what is typed in short", async () => {
   await page.goto(`${team.page}/#/n/config/shop?tab=who`);
   for (const [who, answer] of [
     ["token acme:ann", /^write depends on the role yes with claim acme:role=editor$/],
@@ -49,9 +49,17 @@ it("asks for the role of a token, and for the kind of a bare name", async () => 
     await button(page, "Check").click();
     await page.getByRole("row", { name: answer }).waitFor();
   }
-  await page.getByLabel("Who").fill("ann");
-  await button(page, "Check").click();
-  await page.getByText("such as “token hub:ann”").waitFor();
+  for (const [who, asked] of [
+    ["token maria", "token hub:maria"],
+    ["hub:maria", "token hub:maria"],
+    ["x509 CN=a,O=b", "x509 CN=a,O=b"],
+    ["acme:maria, admin", "token acme:maria, claim acme:role=admin"],
+  ] as const) {
+    await page.getByLabel("Who").fill(who);
+    await button(page, "Check").click();
+    expect(await page.getByLabel("Who").inputValue()).toBe(asked);
+  }
+  await page.getByRole("row", { name: /^admin yes/ }).waitFor();
 });
 
 it("looks back beside a busy znode, and says how far a history reaches", async () => {
@@ -70,6 +78,7 @@ it("looks back beside a busy znode, and says how far a history reaches", async (
     ["/config/shop", mtime - 86_400_000, `It begins at ${shown(stat.ctime)}.`],
     ["/config/busy", mtime, "The history does not reach back that far."],
     ["/secrets", mtime, "No history is kept for /secrets."],
+    ["/config", mtime, "The history of /config/busy does not reach back that far."],
   ] as const) {
     await page.goto(`${team.page}/#/n${path}?tab=past`);
     await page.locator("h2", { hasText: path }).waitFor();

@@ -1,5 +1,6 @@
 /** rules, explain, whoami. */
 
+import { identitiesIn } from "@copse/analysis/typed-identities";
 import { type Copse, isCopseError, type Permission } from "@copse/client";
 import { parentOf } from "@copse/client/path";
 import { formatJson } from "@copse/client/subtree-text";
@@ -142,7 +143,7 @@ export async function explain(
     const explanation = await copse.explain(
       path,
       perm as Permission,
-      flags.as === undefined ? {} : { as: flags.as },
+      flags.as === undefined ? {} : { as: identitiesIn(flags.as) },
     );
     if (shared.output === "json") return print(JSON.stringify(explanation));
     print(`${explanation.allowed ? "allowed" : "refused"}: ${explanation.because}`);

@@ -2,11 +2,12 @@
 
 import { isCopseError } from "@copse/client";
 import { claimsOf } from "@copse/client/internal";
+import { provedWith, withImpliedRoles } from "@copse/protocol/layouts";
 import { type GivenSettings, ownKeysOf, signToken } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { answererAt, isDown } from "../setup/hub-probe.ts";
 import { currentMembers } from "../setup/removed-members.ts";
-import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
+import { loginDaysDefault, ownIssuer, tokenDaysDefault } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
 import { variableSigner } from "../setup/variable-access.ts";
 import { memberOf, usageErrorOf, WrittenHub } from "../setup/written-hub.ts";
@@ -58,7 +59,7 @@ export async function createToken(
   const terms = {
     issuer: ownIssuer,
     subject: name,
-    roles: withImplied(roles),
+    roles: withImpliedRoles(roles),
     lifetimeMs,
     ...(isLink && { loginMs }),
   };
@@ -134,8 +135,8 @@ export async function listTokens(config: string, shared: SharedFlags): Promise<v
   const revoked = tokens.length === 0 ? null : await revocationsOf(shared);
   const stateOf = ({ name, roles, issuedAt, expiresAt, key }: RecordedToken): TokenState => {
     if (Date.parse(expiresAt) <= Date.now()) return "expired";
-    const claims = withImplied(roles).map((role) => `claim ${ownIssuer}:role=${role}`);
-    const proved = [`token ${ownIssuer}:${name}`, `issuer ${ownIssuer}`, ...claims];
+    const claims = roles.map((role) => `claim ${ownIssuer}:role=${role}`);
+    const proved = [`token ${ownIssuer}:${name}`, ...claims].flatMap(provedWith);
     if (proved.some((one) => Date.parse(issuedAt) < (revoked?.get(one) ?? 0))) return "revoked";
     return !keys.has(key) ? "key retired" : revoked === null ? "unknown" : "valid";
   };

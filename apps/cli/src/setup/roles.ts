@@ -13,11 +13,6 @@ export const roles = {
   service: "a worker that may register only as the service with its token's name",
 } as const;
 
-/** A deployer's token also has the role editor, because the rules name only that role. */
-export function withImplied(given: readonly string[]): readonly string[] {
-  return [...new Set([...given, ...(given.includes("deployer") ? ["editor"] : [])])];
-}
-
 export const firstHistory: readonly string[] = ["/config", "/app"];
 
 /** `apply` stores its commit among the schemas. */

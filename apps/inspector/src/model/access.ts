@@ -58,7 +58,7 @@ export async function effectiveAccess(
     .filter(([, identities]) => !identities.some((one) => one.startsWith("ip ")))
     .slice(0, granteesMax);
   const rows = await Promise.all([
-    ...asked.map(([who, identities]) => rowOf(who, { as: identities.flatMap(withIssuer) })),
+    ...asked.map(([who, identities]) => rowOf(who, { as: identities })),
     rowOf("Anyone who can connect", { as: [] }),
   ]);
   const rest =
@@ -78,8 +78,8 @@ export async function claimsThatGrant(
   permission: Permission,
   identities: readonly string[],
 ): Promise<readonly string[] | null> {
-  const issuer = identities.map((one) => /^token[ :]([^:]+):/.exec(one)?.[1]).find(Boolean);
-  if (issuer === undefined || identities.some((one) => /^claim[ :]/.test(one))) return null;
+  const issuer = identities.map((one) => /^token ([^:]+):/.exec(one)?.[1]).find(Boolean);
+  if (issuer === undefined || identities.some((one) => one.startsWith("claim "))) return null;
   const own = await copse
     .getAcl(permission === "create" || permission === "delete" ? parentOf(path) : path)
     .catch(() => ({ acl: [] }));
@@ -88,7 +88,7 @@ export async function claimsThatGrant(
   );
   const claims = [...new Set(named.flat())].filter((one) => one.startsWith(`claim ${issuer}:`));
   const granting = claims.slice(0, granteesMax).map(async (claim) => {
-    const as = [...identities, claim].flatMap(withIssuer);
+    const as = [...identities, claim];
     return (await copse.explain(path, permission, { as })).allowed ? [claim] : [];
   });
   return (await Promise.all(granting)).flat();
@@ -126,10 +126,4 @@ export function granteesOf({ path: pattern, allow }: StoredRule, path: string): 
   return allow.map((item) =>
     (item.all ?? [item]).map(({ scheme, id }) => `${scheme} ${filled(id!)}`),
   );
-}
-
-/** Each token also proves its issuer. */
-export function withIssuer(identity: string): string[] {
-  const issuer = /^(?:token|claim)[ :]([^:]+):/.exec(identity)?.[1];
-  return issuer === undefined ? [identity] : [identity, `issuer ${issuer}`];
 }

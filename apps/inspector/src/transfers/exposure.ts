@@ -7,13 +7,8 @@ import type { AclItem, Copse } from "@copse/client";
 import { inBatches, patiently } from "@copse/client/internal";
 import { absolutePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
-import {
-  granteesOf,
-  plainNameOf,
-  type StoredRule,
-  storedRules,
-  withIssuer,
-} from "../model/access.ts";
+import { provedWith } from "@copse/protocol/layouts";
+import { granteesOf, plainNameOf, type StoredRule, storedRules } from "../model/access.ts";
 import { spelledOut } from "../parts/names.ts";
 
 /** Each kind of znode costs two questions for each identity that may read it. */
@@ -161,8 +156,7 @@ async function passesRules(
   path: string,
   reader: readonly string[],
 ): Promise<boolean> {
-  const as = reader.flatMap(withIssuer);
-  const { allowed, acl } = await patiently(() => copse.explain(path, "read", { as }));
+  const { allowed, acl } = await patiently(() => copse.explain(path, "read", { as: reader }));
   return allowed || acl !== undefined;
 }
 
@@ -174,7 +168,7 @@ function readersOf(acl: readonly AclItem[]): readonly (readonly string[])[] {
 }
 
 function grantsRead(acl: readonly AclItem[], reader: readonly string[]): boolean {
-  const proved = reader.flatMap(withIssuer);
+  const proved = reader.flatMap(provedWith);
   return readersOf(acl).some((needed) => needed.every((identity) => proved.includes(identity)));
 }
 

@@ -1,9 +1,9 @@
 /** The permissions for a znode. */
 
+import { identitiesIn } from "@copse/analysis/typed-identities";
 import type { Explanation, Permission } from "@copse/client";
-import { ownIssuer } from "@copse/protocol/layouts";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
-import { claimsThatGrant, withIssuer } from "../model/access.ts";
+import { claimsThatGrant } from "../model/access.ts";
 import { formStyles } from "../parts/form-styles.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
@@ -52,7 +52,7 @@ export class WhoView extends PageElement {
       </form>`;
     return html`${this.model.standing?.isAdmin ? form : nothing}
       ${this.feedbackNotice}
-      ${this.answers?.some(([, { claims }]) => claims) ? html`<p class="empty">Which role has this token? Add it after a comma, such as <code>claim ${ownIssuer}:role=editor</code>.</p>` : nothing}
+      ${this.answers?.some(([, { claims }]) => claims) ? html`<p class="empty">Which role has this token? Add it after a comma, such as <code>editor</code>.</p>` : nothing}
       ${this.answers === null ? nothing : this.#table(this.answers)}`;
   }
 
@@ -79,19 +79,18 @@ export class WhoView extends PageElement {
 
   #submit(event: SubmitEvent): void {
     event.preventDefault();
-    void this.#checkAccess(String(new FormData(event.target as HTMLFormElement).get("as")));
+    const input = this.find<HTMLInputElement>("[name=as]")!;
+    // The field then shows whom the answer is about.
+    input.value = identitiesOf(input.value).join(", ");
+    void this.#checkAccess(input.value);
   }
 
   async #checkAccess(who: string): Promise<void> {
     const path = this.path;
-    // The subject of a certificate has commas too, each before a name with "=".
-    const as = who.split(/(?<!\\),(?![\w.]+=)/).flatMap((one) => one.trim() || []);
-    const options = as.length === 0 ? {} : { as: as.flatMap(withIssuer) };
+    const as = identitiesOf(who);
+    const options = as.length === 0 ? {} : { as };
     const { copse } = this.model;
     try {
-      const bare = as.find((one) => !/[ :]/.test(one));
-      if (bare !== undefined)
-        throw `Write a name with its kind of login, such as “token ${ownIssuer}:${bare}”.`;
       const requests = permissions.map(async (permission): Promise<[Permission, AccessAnswer]> => {
         const answer = await copse.explain(path, permission, options);
         const claims = answer.allowed ? null : await claimsThatGrant(copse, path, permission, as);
@@ -105,6 +104,11 @@ export class WhoView extends PageElement {
       this.fail(error);
     }
   }
+}
+
+function identitiesOf(who: string): readonly string[] {
+  // The subject of a certificate has commas too, each before a name with "=".
+  return identitiesIn(who.split(/(?<!\\),(?![\w.]+=)/).flatMap((one) => one.trim() || []));
 }
 
 customElements.define("copse-who", WhoView);

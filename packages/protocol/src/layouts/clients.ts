@@ -9,6 +9,22 @@ export const inspectorName = "inspector";
 /** The issuer in the identity file with whose key `copse token create` signs. */
 export const ownIssuer = "hub";
 
+/** A deployer's token also has the role editor, because the rules name only that role. */
+export function withImpliedRoles(roles: readonly string[]): readonly string[] {
+  return [...new Set([...roles, ...(roles.includes("deployer") ? ["editor"] : [])])];
+}
+
+/** An identity as text, and the others that every token with it proves: its issuer and roles. */
+export function provedWith(identity: string): readonly string[] {
+  const issuer = /^(?:token|claim) ([^:]+):/.exec(identity)?.[1];
+  if (issuer === undefined) return [identity];
+  const role = `claim ${ownIssuer}:role=`;
+  const own = identity.startsWith(role)
+    ? withImpliedRoles([identity.slice(role.length)]).map((name) => role + name)
+    : [identity];
+  return [...own, `issuer ${issuer}`];
+}
+
 /** In the query of a URL, it asks a full member for one of its brief spare connections. */
 export const spareParameter = "spare";
 

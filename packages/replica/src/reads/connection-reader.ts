@@ -61,6 +61,10 @@ export class ConnectionReader implements Reader {
     return this.#state.visibility;
   }
 
+  get policy(): AccessPolicy {
+    return this.#state.policy;
+  }
+
   get expiresAt(): number | null {
     const { endsAt } = this.#connection.identities;
     return endsAt === Number.POSITIVE_INFINITY ? null : endsAt;

@@ -23,6 +23,7 @@ import {
   shownAcl,
   type Tree,
 } from "@copse/tree";
+import { mayStoreSchemas } from "../requests/schema-writers.ts";
 import { mayReadAcl, type Reader } from "./reader.ts";
 
 /** Ops that need the permission in the parent's ACL. */
@@ -31,8 +32,7 @@ const checkedAtParent: ReadonlySet<string> = new Set(["create", "delete"]);
 export function explain(tree: Tree, { path, perm, as }: Explain, reader: Reader): Fields | Refusal {
   if (as !== null && !reader.isAdmin)
     return refuse("NO_AUTH", "needs the permission to administer the root", "/");
-  const address = as?.find(({ scheme }) => scheme === "ip")?.id ?? "";
-  const caller: Caller = as === null ? reader.caller : { identities: as, address };
+  const caller = as === null ? reader.caller : reader.policy.callerWith(as);
   const found = explanation(tree, path, perm, caller, reader);
   const isPublic = found.allowed && perm === "read" && as === null && reader.isPublic(path);
   return reader.replies.result("explain", isPublic ? { ...found, public: true } : found);
@@ -66,6 +66,10 @@ function explanation(
   }
   if (isReserved(path) && !isQuotaPath(path) && !reader.visibility.isShown(path, caller))
     return { allowed: false, because: "this reserved path is hidden from the caller" };
+  if (isPolicyPath(path) && perm !== "read" && !reader.visibility.isAdmin(caller))
+    return perm === "write" && mayStoreSchemas(tree, path, reader.policy.schemaRootsOf(caller))
+      ? { allowed: true, because: "the identity file grants it, but only for schemas" }
+      : { allowed: false, because: "only admins may change a policy" };
   const parentZnode =
     checkedAtParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;
   const znode = tree.find(path);

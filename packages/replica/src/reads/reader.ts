@@ -2,6 +2,7 @@
 import type { Refusal, ReplyWriter, Results } from "@copse/protocol";
 import { type Caller, permits, type Tree, type Znode } from "@copse/tree";
 import type { VisibilityCheck } from "../following/visibility.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import type { InspectionSources } from "./inspection.ts";
 import type { StatTexts } from "./stat-texts.ts";
 
@@ -12,6 +13,7 @@ export interface Reader {
   readonly session: string | null;
   readonly isAdmin: boolean;
   readonly visibility: VisibilityCheck;
+  readonly policy: AccessPolicy;
   /** The first expiry of an identity, in ms since the epoch. */
   readonly expiresAt: number | null;
   /** True if the server is exposed, and everyone may change znodes below the root. */

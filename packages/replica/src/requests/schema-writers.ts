@@ -24,7 +24,15 @@ export function storesOnlySchemas(
   if (sets.length === 0 || !sets.every((op) => op.op === "set" && isPolicyPath(op.path)))
     return false;
   const roots = rootsOfCaller();
-  return roots.length > 0 && sets.every((op) => op.op === "set" && keepsAllElse(op, tree, roots));
+  return sets.every((op) => op.op === "set" && keepsAllElse(op, tree, roots));
+}
+
+/** True if some schemas in the policy at `path` belong to a caller with these roots. */
+export function mayStoreSchemas(tree: Tree, path: string, roots: readonly string[]): boolean {
+  const top = coveredBy(path);
+  // Schemas in any other policy would hide those above it from paths that are not the caller's.
+  const isShared = roots.some((root) => top === "/" || isWithin(top, root));
+  return isShared && tree.history.policyAt(top)?.policy !== undefined;
 }
 
 function keepsAllElse(
@@ -34,10 +42,8 @@ function keepsAllElse(
 ): boolean {
   const top = coveredBy(path);
   const isOwn = (at: string): boolean => roots.some((root) => isWithin(at, root));
-  // Schemas in any other policy would hide those above it from paths that are not the caller's.
-  if (top !== "/" && !isOwn(top)) return false;
-  const was = tree.history.policyAt(top)?.policy;
-  if (was === undefined || tree.find(path)?.version !== version) return false;
+  if (!mayStoreSchemas(tree, path, roots) || tree.find(path)?.version !== version) return false;
+  const was = tree.history.policyAt(top)!.policy;
   const is = policyOf(value);
   if (is === null || typeof is === "string") return false;
   if (is.versions !== was.versions || is.bytes !== was.bytes) return false;

@@ -2,9 +2,9 @@
  * The configured policy for clients, which may change at any time. Txns contain the part that
  * affects them.
  */
-import { identityText } from "@copse/protocol";
-import { ownIssuer } from "@copse/protocol/layouts";
-import type { Caller, Proof } from "@copse/tree";
+import { type Identity, identityText } from "@copse/protocol";
+import { ownIssuer, provedWith } from "@copse/protocol/layouts";
+import { adminIdentity, type Caller, type Proof } from "@copse/tree";
 import type { HolderKey } from "../connections/holders.ts";
 
 /**
@@ -47,6 +47,19 @@ export const openPolicy: PolicySettings = {
 /** Schemes with verified identities; any client can choose a password. */
 const vouched: ReadonlySet<string> = new Set(["token", "x509", "sasl", "super", "admin"]);
 
+/** Makes an admin of a client that has proved one of the identities in `admins`. */
+export function withAdmin(proof: Proof, admins: PolicySettings["admins"]): Proof {
+  if (!proof.identities.some((one) => admins?.has(identityText(one)))) return proof;
+  // With a password, the last identity names the author of a change.
+  const isPassword = proof.identities.some(
+    ({ scheme }) => scheme === "digest" || scheme === "scrypt",
+  );
+  const identities = isPassword
+    ? [adminIdentity, ...proof.identities]
+    : [...proof.identities, adminIdentity];
+  return { ...proof, identities };
+}
+
 export class AccessPolicy {
   #settings: PolicySettings;
 
@@ -82,6 +95,17 @@ export class AccessPolicy {
     if (address !== "" || this.#settings.trustsLoopback !== true || !this.isWorldAdmin)
       return false;
     return !identities.some(({ scheme }) => scheme === "super" || scheme === "admin");
+  }
+
+  /** The caller that a client becomes by proving these identities. */
+  callerWith(given: readonly Identity[]): Caller {
+    const proved = given.flatMap((one) => provedWith(identityText(one)));
+    const identities = proved.map((text) => {
+      const at = text.indexOf(" ");
+      return { scheme: text.slice(0, at), id: text.slice(at + 1) };
+    });
+    const address = given.find(({ scheme }) => scheme === "ip")?.id ?? "";
+    return { ...withAdmin({ identities }, this.#settings.admins), address };
   }
 
   admits(identities: Caller["identities"], isReadOnly: boolean): boolean {

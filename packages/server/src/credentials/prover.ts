@@ -1,7 +1,7 @@
 /** Checks all credentials of a client. */
 
 import type { Credential, Identity } from "@copse/protocol";
-import { type AuthOutcome, adminIdentity, type Proof, type Trace } from "@copse/replica";
+import { type AuthOutcome, type Proof, type Trace, withAdmin } from "@copse/replica";
 import type { Logger } from "pino";
 import type { MemberFault } from "../fault.ts";
 import { TokenBucket } from "../rates.ts";
@@ -95,17 +95,7 @@ export class CredentialProver {
   }
 
   withAdmin(proof: Proof): Proof {
-    const { admins } = this.#settings;
-    const isAdmin = proof.identities.some(({ scheme, id }) => admins.has(`${scheme} ${id}`));
-    if (!isAdmin) return proof;
-    // With a password, the last identity names the author of a change.
-    const isPassword = proof.identities.some(
-      ({ scheme }) => scheme === "digest" || scheme === "scrypt",
-    );
-    const identities = isPassword
-      ? [adminIdentity, ...proof.identities]
-      : [...proof.identities, adminIdentity];
-    return { ...proof, identities };
+    return withAdmin(proof, this.#settings.admins);
   }
 
   #proveOne(
