@@ -171,6 +171,34 @@ it("takes no selection to another folder, and says which values it could not sor
   expect(await page.getByText("Not sorted, and listed last: 1 value").count()).toBe(1);
 });
 
+it("keeps the columns beside a child with other keys, and follows a change of an ACL", async () => {
+  await fill("/config/mixed", 5, (at) => ['{"other":1}', "secret"][at - 1] ?? `{"plan":"p${at}"}`);
+  await page.getByRole("cell", { name: "p3", exact: true }).waitFor();
+  await page.getByRole("cell", { name: "{ other }" }).waitFor();
+  await page.getByRole("tree").press("ArrowRight");
+  const shown = () => page.getByText("secret", { exact: true }).count();
+  await expect.poll(shown, { timeout: 20_000 }).toBe(2);
+  for (const perm of ["admin", "read"] as const) {
+    await team.admin.setAcl("/config/mixed/t-2", [
+      { scheme: "world", id: "anyone", perms: [perm] },
+    ]);
+    await expect.poll(shown, { timeout: 20_000 }).toBe(perm === "read" ? 2 : 0);
+  }
+});
+
+it("is on page 1 again when a folder becomes too large to sort", { tags: "full" }, async () => {
+  await fill("/config/growing", 5_000);
+  await press("Next");
+  await beginsWith("t-51");
+  await team.admin.create("/config/growing/z");
+  for (const text of ["too large to sort", "Page 1"]) await see(text);
+  await press("Next");
+  await see("Page 2");
+  await team.admin.delete("/config/growing/z");
+  await see("Page 1");
+  await beginsWith("t-1", "t-2");
+});
+
 it("discards a waiting job with the children that its function has created", async () => {
   await workQueue(team.admin, "/jobs/steps").put("resize");
   const [job] = await namesIn("/jobs/steps/jobs");

@@ -12,6 +12,7 @@ import { compareNaturally } from "../parts/natural-order.ts";
 import { before } from "./child-rows.ts";
 import { childPage, includesText } from "./finding.ts";
 import { findQueue, isPlaceOf, type QueueRow } from "./queues.ts";
+import { revisionOf } from "./values.ts";
 
 export const sortedMax = 5_000;
 const pageRows = 50;
@@ -78,7 +79,7 @@ type UnreadChild = Omit<ChildRow, "value">;
 export class ChildTable {
   readonly #copse: Copse;
   readonly #path: string;
-  readonly #values: Map<string, { mzxid: number; value: string | null }> = new Map();
+  readonly #values: Map<string, { revision: string; value: string | null }> = new Map();
   #kept: KeptOrder | null = null;
   /** The children that have changed since the order was made or corrected. */
   readonly #touched: Set<string> = new Set();
@@ -198,7 +199,7 @@ export class ChildTable {
     const values = this.#values;
     if (values.size > 2 * sortedMax) values.clear();
     for (const { name, stat } of children)
-      if (values.get(name)?.mzxid !== stat.mzxid) values.delete(name);
+      if (values.get(name)?.revision !== revisionOf(stat)) values.delete(name);
     const unread = children.filter(
       ({ name, stat }) => stat.dataLength <= valueBytesMax && !values.has(name),
     );
@@ -209,7 +210,7 @@ export class ChildTable {
       );
       for (const [at, znode] of read.entries())
         if (!(znode instanceof Error))
-          values.set(asked[at]!.name, { mzxid: znode.stat.mzxid, value: znode.data });
+          values.set(asked[at]!.name, { revision: revisionOf(znode.stat), value: znode.data });
     }
     return children.map((child) => ({ ...child, value: values.get(child.name)?.value ?? null }));
   }

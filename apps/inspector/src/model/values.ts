@@ -11,7 +11,7 @@ const readMax = 200;
 const keptMax = 5_000;
 
 interface CachedText {
-  readonly mzxid: number;
+  readonly revision: string;
   readonly text: string;
 }
 
@@ -39,7 +39,9 @@ export class Values {
   look(znodes: readonly WantedValue[]): void {
     if (this.#isReading || this.#copse.state !== "connected") return;
     const wanted = znodes
-      .filter(({ path, stat }) => isShort(stat) && stat.mzxid > (this.#kept.get(path)?.mzxid ?? -1))
+      .filter(
+        ({ path, stat }) => isShort(stat) && revisionOf(stat) !== this.#kept.get(path)?.revision,
+      )
       .slice(0, readMax);
     if (wanted.length === 0) return;
     this.#isReading = true;
@@ -58,13 +60,18 @@ export class Values {
       const znode = found[at]!;
       const isThere = !(znode instanceof Error);
       this.#kept.set(path, {
-        mzxid: Math.max(stat.mzxid, isThere ? znode.stat.mzxid : 0),
+        revision: revisionOf(stat),
         // JSON on one line is unreadable in a row.
         text: isThere && !looksLikeJson(znode.data ?? "") ? lineOf(znode.data) : "",
       });
     }
     setTimeout(this.#changed, 0);
   }
+}
+
+/** Changes with the data, and with the ACL, which may hide or reveal the data. */
+export function revisionOf({ mzxid, aversion }: Stat): string {
+  return `${mzxid}.${aversion}`;
 }
 
 export function lineOf(data: string | null): string {

@@ -1,5 +1,5 @@
 /**
- * A page of a znode's children, with a column for each JSON key if all have the same. Its
+ * A page of a znode's children, with a column for each JSON key if most have the same. Its
  * columns sort the folder, and its rows can be selected and deleted.
  */
 
@@ -137,6 +137,9 @@ export class ChildrenView extends PageElement {
       (start) => source.read(this.#order, filter, start),
       ({ children }) => children.length === 0,
     );
+    // A folder that has crossed `sortedMax` has another order, so it was read from its start.
+    if (typeof this.#pager.start === (page.sorted === null ? "number" : "string"))
+      this.#pager.rewind();
     // The watch misses deletions while it rests.
     if (page.sorted !== null && filter === "" && this.#selection.names.size > 0) {
       const names = new Set(page.sorted.names);
@@ -173,25 +176,22 @@ export class ChildrenView extends PageElement {
   #table({ children, sorted }: ChildrenPage): TemplateResult {
     const order = sorted?.order;
     // The sorted column stays, whatever the values on this page have in common.
-    const records = order?.by === "value" && order.key === undefined ? null : recordsOf(children);
-    const keys = [
-      ...new Set([
-        ...(records?.[0]?.keys() ?? []),
-        ...(order?.key === undefined ? [] : [order.key]),
-      ]),
-    ];
+    const isByValue = order?.by === "value" && order.key === undefined;
+    const records = children.map(({ value }) => fieldTextsOf(value ?? ""));
+    const usual = isByValue ? [] : usualKeysOf(records);
+    const keys = [...new Set([...usual, ...(order?.key === undefined ? [] : [order.key])])];
+    const fits = records.map(
+      (record) => !!record?.size && [...record.keys()].every((key) => usual.includes(key)),
+    );
+    const hasValues = fits.includes(false);
     const names = children.map(({ name }) => name);
     const hasOwners = children.some(({ stat }) => stat.ephemeralOwner !== null);
     const maySelect = !this.model.copse.isReadOnly && !`${this.path}/`.startsWith("/copse/");
     const row = ({ name, stat, value }: ChildRow, at: number): TemplateResult => {
       const { ephemeralOwner: owner, dataLength, mtime } = stat;
-      const cells = keys.map((key) =>
-        textOf((records?.[at] ?? fieldTextsOf(value ?? ""))?.get(key) ?? ""),
-      );
-      if (records === null)
-        cells.push(
-          value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : previewOf(value),
-        );
+      const cells = keys.map((key) => textOf(records[at]?.get(key) ?? ""));
+      if (hasValues && (fits[at] || dataLength === 0)) cells.push("");
+      else if (hasValues) cells.push(value === null ? bytesOf(dataLength) : previewOf(value));
       return html`<tr>
         ${maySelect ? this.#selection.cell(names, at) : nothing}
         <td>${znodeLink(joinPath(this.path, name), name)}</td>
@@ -204,7 +204,7 @@ export class ChildrenView extends PageElement {
       ...(maySelect ? [this.#selection.headCell(names)] : []),
       this.#head("Name", { by: "name" }, order),
       ...keys.map((key) => this.#head(key, { by: "value", key }, order)),
-      ...(records === null ? [this.#head("Value", { by: "value" }, order)] : []),
+      ...(hasValues ? [this.#head("Value", { by: "value" }, order)] : []),
       this.#head("Changed", { by: "time" }, order),
       ...(hasOwners ? ["Owner"] : []),
     ];
@@ -262,20 +262,13 @@ export class ChildrenView extends PageElement {
   }
 }
 
-function recordsOf(children: readonly ChildRow[]): readonly FieldTexts[] | null {
-  const records: FieldTexts[] = [];
-  let keys = "";
-  for (const { value } of children) {
-    const record = fieldTextsOf(value ?? "");
-    if (record === null) return null;
-    const own = [...record.keys()];
-    const sorted = own.sort().join("\n");
-    if (own.length === 0 || own.length > columnsMax || (keys !== "" && sorted !== keys))
-      return null;
-    keys = sorted;
-    records.push(record);
-  }
-  return records;
+/** The keys that most values have, unless they are too many for columns. */
+function usualKeysOf(records: readonly (FieldTexts | null)[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const key of records.flatMap((record) => [...(record?.keys() ?? [])]))
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  const usual = [...counts.keys()].filter((key) => counts.get(key)! > records.length / 2);
+  return usual.length > columnsMax ? [] : usual;
 }
 
 /** In one line, the keys of an object are easier to read than its JSON. */
