@@ -3,6 +3,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { connect } from "@copse/client";
 import { decodeJwt } from "jose";
 import type { Browser, BrowserContext, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -99,6 +100,15 @@ it("[A19] a login outlives its link, can't be extended, and is revoked with it",
   await copseOffline("revoke", "kim", "--config", config);
   expect((await copse(url, "--token", kept, "get", "/config/shop")).err).toContain("AUTH_FAILED");
   await context.close();
+});
+
+it("visits without a login are no refusals to report, unlike those of programs", async () => {
+  const { config, url } = await startWritten();
+  await isAnonymous(await open(await browser.newContext(), url.replace("ws", "http")));
+  await expect(connect(url, { name: "stray" })).rejects.toThrow("AUTH_FAILED");
+  await using admin = await connect(url, { token: await tokenFrom(config, "ada", "admin") });
+  const { refused } = await admin.stats();
+  expect(refused!.flatMap(({ clients }) => clients)).toEqual([expect.stringMatching(/^stray/)]);
 });
 
 it("a link of 0.5, which has a plain token, still logs in", async () => {

@@ -17,6 +17,7 @@ import {
   type Refusal,
   refuse,
 } from "@copse/protocol";
+import { inspectorName } from "@copse/protocol/layouts";
 import type { Proof, Tree } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";
 import { type Audit, authFailure } from "../answers/audit.ts";
@@ -247,11 +248,13 @@ export class Admission {
     const { roster, tree, trace, tally } = this.#state;
     // A ZooKeeper client logs in after its connect, so its listener reports it if it doesn't.
     const isEarly = connection.isZookeeper && isNotLetIn(refusal);
+    // The inspector asks for a session before it shows its visitor what is public, or its login.
+    const isVisit = connection.name === inspectorName && isNotLetIn(refusal);
     const isOfLogin =
       refusal.code === "AUTH_FAILED" || refusal === tooManyWrong || refusal === busy;
     if (refusal.code === "QUOTA_EXCEEDED") tally.refusedClients.overLimit(connection, why, holder);
     else if (signed !== undefined) tally.refusedClients.token(connection, signed, why);
-    else if (isOfLogin && !isEarly) {
+    else if (isOfLogin && !isEarly && !isVisit) {
       // A revoked token is named, but its bearer is a stranger.
       const token = holder?.key.startsWith("token ") ? `${holder.key}: ` : "";
       tally.refusedClients.stranger(connection.who, "login", token + why);
