@@ -3,13 +3,14 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { decodeJwt } from "jose";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { complaintsOf } from "../support/axe.ts";
 import { startInitHub } from "../support/bound-holder.ts";
 import { launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, copse, freePort, killAll, Process, root } from "../support/processes.ts";
-import { copseOffline } from "../support/written-hub.ts";
+import { copseOffline, tokenFrom } from "../support/written-hub.ts";
 
 afterAll(killAll);
 
@@ -106,4 +107,29 @@ it("goes on if it was opened before the hub was founded, and a phone shows what 
   await page.screenshot({ path: join(root, "test/.artifacts/member-down-390.png") });
   const hiddenPixels = (one: Element) => one.scrollWidth - one.clientWidth;
   expect(await page.locator("h1 .hub").evaluate(hiddenPixels)).toBe(0);
+});
+
+it("leads to another member for a view that is missing, and for an invitation", async () => {
+  const { members, urls, configs } = await startInitHub();
+  const [own, ...others] = urls.map((url) => `${url.replace("ws", "http")}/`);
+  const token = await tokenFrom(configs[0]![1]!, "ada", "admin");
+  const link = await tokenFrom(configs[0]![1]!, "bo", "editor", "--link");
+  const { page } = await openPage(await launch(), "about:blank");
+  page.setDefaultTimeout(30_000);
+  // The member dies before the page has loaded the views in advance.
+  await page.route("**/modules.json", (route) => route.abort());
+  await page.goto(`${own}#/login=${token}`);
+  await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  await members[0]!.kill9();
+  await page.getByRole("link", { name: "Live · 2 of 3 members" }).waitFor();
+  await page.getByRole("link", { name: "Sessions", exact: true }).click();
+  const offered = page.locator("copse-alerts").getByRole("link", { name: "member 2" });
+  expect(await offered.getAttribute("href")).toBe(`${others[0]}#/sessions`);
+  await page.screenshot({ path: join(root, "test/.artifacts/missing-view.png") });
+  await page.evaluate((hash) => (location.hash = hash), new URL(link).hash);
+  await page.getByRole("button", { name: "Continue as bo" }).click();
+  await page.locator('summary[title="bo"]').waitFor();
+  expect(others).toContain(page.url());
+  const { iat, exp } = decodeJwt(await page.evaluate(() => Object.values(localStorage)[0]));
+  expect(exp! - iat!).toBe(30 * 86_400);
 });

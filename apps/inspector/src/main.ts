@@ -35,14 +35,18 @@ function confirmUser(user: string, model: Model): void {
   login.user = user;
 }
 
+/** The URL at which the page goes on, if its own member is lost. */
+function otherMember(): string | undefined {
+  const endpoint = document.querySelector("copse-inspector")?.model.copse.status.get().endpoint;
+  return endpoint !== undefined && new URL(endpoint).host !== location.host ? endpoint : undefined;
+}
+
 /** Nothing that was shown to another user is kept. */
 function show(mode: PageMode, isSameUser: boolean): void {
   const before = document.querySelector("copse-inspector");
   const view = document.createElement("copse-inspector");
-  // The page's own member may be lost.
-  const endpoint = before?.model.copse.status.get().endpoint;
-  const hasMoved = endpoint !== undefined && new URL(endpoint).host !== location.host;
-  const copse = new Copse(hasMoved ? [page, endpoint] : [page], {
+  const other = otherMember();
+  const copse = new Copse(other === undefined ? [page] : [page, other], {
     name: pageName,
     sessionTimeoutMs: 10_000,
     subscriber: false,
@@ -119,7 +123,7 @@ addEventListener(
   true,
 );
 
-const login = new Login(page, () => show("session", false));
+const login = new Login(page, () => show("session", false), otherMember);
 // A link that is pasted into an open tab loads nothing.
 addEventListener("hashchange", () => login.takeOffer() && considerOffer());
 if (!login.isReturning) show("session", true);

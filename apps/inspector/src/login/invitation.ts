@@ -3,8 +3,14 @@ import { claimsOf } from "@copse/client/internal";
 
 const exchangeMsMax = 10_000;
 
-/** Null if the token is no invitation, or the hub gives no login for it. */
-export async function loginFor(page: string, invitation: string): Promise<string | null> {
+/**
+ * Null if the token is no invitation, or the hub gives no login for it. Undefined if the page's
+ * member is unreachable.
+ */
+export async function loginFor(
+  page: string,
+  invitation: string,
+): Promise<string | null | undefined> {
   if (claimsOf(invitation)?.["copse_login_exp"] === undefined) return null;
   try {
     const answer = await fetch(new URL("login.json", page), {
@@ -14,7 +20,7 @@ export async function loginFor(page: string, invitation: string): Promise<string
     });
     return answer.ok ? ((await answer.json()) as { token: string }).token : null;
   } catch {
-    return null;
+    return undefined;
   }
 }
 

@@ -6,6 +6,7 @@
  */
 
 import type { AuthReason, Credential } from "@copse/client";
+import { pageAt } from "../model/other-members.ts";
 import { isLoginOf, loginFor } from "./invitation.ts";
 import { hasKeptSession } from "./kept-session.ts";
 import { KeptToken } from "./kept-token.ts";
@@ -28,8 +29,11 @@ export class Login {
   #tokens: Tokens | null = null;
   #isFromProvider = false;
   readonly #changed: () => void;
+  readonly #otherMember: () => string | undefined;
 
-  constructor(page: string, changed: () => void) {
+  /** @param otherMember returns the URL of the member that the page has moved to, if any */
+  constructor(page: string, changed: () => void, otherMember: () => string | undefined) {
+    this.#otherMember = otherMember;
     this.page = page;
     this.#changed = changed;
     this.#kept = new KeptToken(page, (token) => {
@@ -56,7 +60,11 @@ export class Login {
     if (offer === null) return;
     this.offer = null;
     const token = await loginFor(this.page, offer);
-    this.withToken(token ?? offer, token !== null && !this.#kept.isOfAnotherUser(token));
+    const other = this.#otherMember();
+    // A member gives a login only to its own page.
+    if (token === undefined && other !== undefined)
+      location.href = `${pageAt(other)}#login=${offer}`;
+    else this.withToken(token ?? offer, token != null && !this.#kept.isOfAnotherUser(token));
   }
 
   /** Null for a password. */

@@ -9,11 +9,16 @@ export interface MemberPage {
   readonly url: string;
 }
 
+/** The inspector that belongs to a member's URL. */
+export function pageAt(url: string): string {
+  return url.replace(/^ws/, "http").replace(/(\/v1)?\/?(\?.*)?$/, "/");
+}
+
 /** The inspectors of the members that have an address of their own. */
 export function otherPages(members: readonly ShownMember[]): readonly MemberPage[] {
   if (new Set(members.map(({ url }) => url)).size < 2) return [];
   return members
-    .map(({ id, url }) => ({ id, url: url.replace(/^ws/, "http").replace(/(\/v1)?\/?$/, "/") }))
+    .map(({ id, url }) => ({ id, url: pageAt(url) }))
     .filter(({ url }) => /^https?:\/\//.test(url) && !url.startsWith(`${location.origin}/`));
 }
 

@@ -23,7 +23,7 @@ const unreached = /^(TypeError|could not connect)|fetch|Load failed/i;
 const unreachedWords = "This page could not connect: the browser's console has the reason.";
 
 export class AlertsView extends PageElement {
-  static override properties = reactive("members", "view", "isAsking", "isForeign");
+  static override properties = reactive("members", "view", "isAsking", "isForeign", "lacksModule");
   static override styles = css`
     :host {
       flex: none;
@@ -49,8 +49,17 @@ export class AlertsView extends PageElement {
   /** The log-in form is shown. */
   isAsking = false;
   isForeign = false;
+  /** A view or dialog could not be loaded, and a browser doesn't try again. */
+  lacksModule = false;
+  readonly #noteModule = (): unknown => (this.lacksModule = true);
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    removeEventListener("vite:preloadError", this.#noteModule);
+  }
 
   override firstUpdated(): void {
+    addEventListener("vite:preloadError", this.#noteModule);
     let isAsked = false;
     this.model.copse.status.subscribe(({ state, reason }) => {
       if (state === "connected") this.isForeign = false;
@@ -87,7 +96,7 @@ export class AlertsView extends PageElement {
       "warn",
       html`<p>${text}</p>
         <div class="row">
-          <button @click=${() => login.acceptOffer()}>Continue as ${invited}</button>
+          <button ?disabled=${this.model.connection !== "connected"} @click=${() => login.acceptOffer()}>Continue as ${invited}</button>
           <button class="quiet" @click=${decline}>${user === null ? "Ignore the link" : "Keep my login"}</button>
         </div>`,
     );
@@ -116,8 +125,10 @@ export class AlertsView extends PageElement {
         html`<span>${stateWords[connection]}</span><small>${why} ${this.#otherPages()}</small>`,
       );
     }
-    // These two views show the health themselves.
     const down = downOf(this.members);
+    if (this.lacksModule && this.#otherPages() !== nothing)
+      return notice("warn", html`${down}This page lacks some views. ${this.#otherPages()}`);
+    // These two views show the health themselves.
     const isAtRisk = levelOf(this.members) === "warn";
     if ((isAtRisk || down !== "") && this.view !== "overview" && this.view !== "ensemble")
       return notice("warn", isAtRisk ? healthOf(this.members, down) : down);
