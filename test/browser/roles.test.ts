@@ -255,6 +255,7 @@ it("drains an instance, and the overview shows that, a rollout and one row for a
   await go("#/overview");
   for (const text of ["/services/pay has no healthy instance", "29 similar changes", "On trial"])
     await see(text);
+  await see("Drained http://127.0.0.1:8001");
   expect(await page.getByRole("heading", { level: 3 }).first().textContent()).toBe(
     "Running rollouts",
   );

@@ -19,6 +19,8 @@ beforeAll(async () => {
   [browser, hub] = await Promise.all([launch(), startHub({ files })]);
   const copse = await connect(hub.url);
   for (const path of ["/shop-1", "/shop-2"]) await copse.create(path);
+  await copse.create("/compact", '{"provider":"stripe","title":"a, b"}');
+  await copse.create("/spaced", '{"provider": "stripe", "title": "a, b"}');
   await copse.close();
   page = await browser.newPage();
 });
@@ -51,6 +53,32 @@ it("says that no name contains the text", async () => {
   await visit("search?text=nowhere");
   const summary = page.getByText(/^No name|^0 paths found in \d+ znodes\.$/);
   expect(await summary.textContent()).toBe("No name contains that text.");
+});
+
+it.each([
+  ['"provider": "stripe"', 2],
+  ['"stripe","title":"a, b"', 2],
+  ['"title": "a,b"', 0],
+])("finds %s in %i layouts of JSON", async (text, count) => {
+  await visit(`search?${new URLSearchParams({ text })}`);
+  await page.reload();
+  expect(await page.getByText("that you may read").textContent()).toMatch(`${count} values found`);
+});
+
+it("opens a path with a final slash", async () => {
+  await visit("search?text=/shop-1/");
+  await page.getByRole("link", { name: "Open /shop-1/ as a path" }).click();
+  await page.getByText("No data and no children.").waitFor({ timeout: 20_000 });
+});
+
+it("a long client name leaves room for the other columns on a phone", async () => {
+  await using _client = await connect(hub.url, { name: "checkout-".repeat(7) });
+  await page.setViewportSize({ width: 390, height: 700 });
+  await visit("sessions");
+  await page.getByRole("button", { name: "checkout-" }).waitFor();
+  const { x, width } = (await page.getByText("Ephemerals", { exact: true }).boundingBox())!;
+  await page.screenshot({ path: join(root, "test/.artifacts/sessions-390.png") });
+  expect(x + width).toBeLessThan(390);
 });
 
 it("a hub without reservations has no section for them", async () => {

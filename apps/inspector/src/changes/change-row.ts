@@ -5,7 +5,8 @@
 
 import { aclOf, isOfAccess, textOf } from "@copse/analysis/change-lines";
 import type { HistoryChange } from "@copse/client/history";
-import { parentOf } from "@copse/client/path";
+import { nameOf, parentOf } from "@copse/client/path";
+import { markedAddress } from "@copse/protocol/layouts";
 import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { changesHash, viewHash, znodeHash } from "../model/route.ts";
@@ -91,8 +92,7 @@ export class ChangeRow extends PageElement {
           <p>${
             parts.length > 1 || parts[0]!.isCut
               ? guard([entry], () => lineOf(entry))
-              : html`${versions === null ? html`${znodeLink(parts[0]!.path)} ` : nothing}<span
-                class="summary">${this.loaded?.[0]?.summary ?? kindWords[parts[0]!.kind] ?? "Changed"}</span>`
+              : this.#summary(parts[0]!)
           }${this.similar === 0 ? nothing : html` and <a href=${changesHash(burstPrefixOf(entry))}>${this.similar > countedMax ? `over ${countedMax}` : this.similar} similar changes</a>`}</p>
           ${why === "" ? nothing : html`<p class="why">“${why}”</p>`}
         </div>
@@ -115,6 +115,16 @@ export class ChangeRow extends PageElement {
           }</p>
       </div>
       ${isOpen ? this.#details() : nothing}`;
+  }
+
+  #summary({ path, kind }: ChangeEntry["parts"][number]): TemplateResult {
+    // The name of a drain's mark is an encoded address.
+    const address = kind === "created" || kind === "deleted" ? markedAddress(nameOf(path)) : null;
+    const [place, summary] =
+      address === null
+        ? [path, this.loaded?.[0]?.summary ?? kindWords[kind] ?? "Changed"]
+        : [parentOf(path), `${kind === "created" ? "Drained" : "Undrained"} ${address}`];
+    return html`${this.versions === null ? html`${znodeLink(place)} ` : nothing}<span class="summary">${summary}</span>`;
   }
 
   override updated(changed: Map<string, unknown>): void {

@@ -14,7 +14,7 @@ import { ModalDialog } from "./modal.ts";
 
 const roles = {
   reader: "Reader: reads /config and /services",
-  editor: "Editor: also changes /config",
+  editor: "Editor: also changes /config and /app",
   admin: "Admin: may do everything",
 };
 const durations = {

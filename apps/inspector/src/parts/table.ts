@@ -76,6 +76,13 @@ export const tableStyles: CSSResult = css`
   td a {
     color: inherit;
   }
+  td a[title] {
+    display: inline-block;
+    max-width: min(28rem, 40vw);
+    overflow: hidden;
+    text-overflow: ellipsis;
+    vertical-align: bottom;
+  }
   td .path {
     max-width: min(28rem, 55vw);
   }

@@ -27,6 +27,13 @@ export class SessionsView extends PageElement {
         color: var(--warn);
         font-weight: 600;
       }
+      td:first-child > :is(button, .badge) {
+        display: inline-block;
+        max-width: min(28rem, 30vw);
+        overflow: hidden;
+        text-overflow: ellipsis;
+        vertical-align: middle;
+      }
       td.details {
         white-space: normal;
         padding: var(--s3);
@@ -163,6 +170,7 @@ export class SessionsView extends PageElement {
   #details({ id, identities, timeout, connection, client }: SessionRow): TemplateResult {
     const who = identities.map(identityText).join(", ");
     const entries: [string, string][] = [
+      ["client", client],
       ["session", id],
       ["identities", who === "" ? "none" : who],
       ["timeout", spanOf(timeout)],
