@@ -58,6 +58,7 @@ const appended = async (control: Locator, nth: number): Promise<void> => {
 };
 const text = { idleKeys: ["End", "1", "Backspace"], change: typed };
 const list = { idleKeys: ["ControlOrMeta+End", "Enter"], change: appended };
+const shareIn = ({ cart }: Shop): number => cart.share;
 const kinds: Readonly<Record<string, FieldKind>> = {
   users: {
     ...list,
@@ -71,13 +72,13 @@ const kinds: Readonly<Record<string, FieldKind>> = {
   },
   percent: {
     control: labelled("Percent for cart"),
-    valueIn: ({ cart }) => cart.share,
+    valueIn: shareIn,
     idleKeys: ["ControlOrMeta+a", "Backspace"],
     change: typed,
   },
   slider: {
     control: labelled("Share of cart"),
-    valueIn: ({ cart }) => cart.share,
+    valueIn: shareIn,
     idleKeys: ["ArrowRight", "ArrowLeft"],
     change: typed,
   },
@@ -114,7 +115,8 @@ function shows(page: Page, version: number): Promise<void> {
 }
 
 async function openBoth(path: string): Promise<void> {
-  await visitValue(mine, path, JSON.stringify(first), schema);
+  // The form keeps this layout and writes it too, so an idle key leaves no draft.
+  await visitValue(mine, path, JSON.stringify(first).replace("{", "{ "), schema);
   await visit(theirs, path);
   for (const page of [mine, theirs]) await page.getByText("Always on for").click();
 }
@@ -149,7 +151,7 @@ it("a number that is back at its saved value follows the colleague", async () =>
   expect(await button(mine, "Merge both").count()).toBe(0);
 });
 
-it.each(Array.from({ length: sized(1, 8) }, (_, at) => seed + at))(
+it.each(Array.from({ length: sized(1, 3) }, (_, at) => seed + at))(
   "every kind of field shows a colleague's save or a conflict, with seed %i",
   { timeout: 180_000 },
   async (own) => {
@@ -162,12 +164,17 @@ it.each(Array.from({ length: sized(1, 8) }, (_, at) => seed + at))(
       moment: moments,
       rival: fc.option(fc.constantFrom(...names), { freq: 2 }),
     });
-    const rounds = await fc.sample(plans, { seed: own, numRuns: names.length, unbiased: true });
+    const random = await fc.sample(plans, { seed: own, numRuns: names.length, unbiased: true });
+    const rounds = [
+      // The worst case: the same field, after its idle keys.
+      ...names.map((name) => ({ name, moment: 1 + kinds[name]!.idleKeys.length, rival: null })),
+      ...random.map((plan, at) => ({ ...plan, name: names[at]! })),
+    ];
     const shown = (page: Page, { control }: FieldKind) =>
       control(page).evaluate((one: HTMLInputElement) => one.ariaChecked ?? one.value);
-    for (const [at, { moment, rival }] of rounds.entries()) {
-      const [kind, other] = [kinds[names[at]!]!, kinds[rival ?? names[at]!]!];
-      const round = `${names[at]} beside ${rival ?? "itself"}, at moment ${moment}`;
+    for (const [at, { name, moment, rival }] of rounds.entries()) {
+      const [kind, other] = [kinds[name]!, kinds[rival ?? name]!];
+      const round = `${name} beside ${rival ?? "itself"}, at moment ${moment}`;
       const control = kind.control(mine);
       const steps = [
         () => control.focus(),
@@ -181,7 +188,7 @@ it.each(Array.from({ length: sized(1, 8) }, (_, at) => seed + at))(
       const isShown = (await shown(mine, other)) === (await shown(theirs, other));
       expect(isShown || (await conflict.isVisible()), round).toBe(true);
       for (const step of steps.slice(moment)) await step();
-      const [was, isShared] = [other.valueIn(before), `${other.valueIn}` === `${kind.valueIn}`];
+      const [was, isShared] = [other.valueIn(before), other.valueIn === kind.valueIn];
       const isList = kind.change === appended && Array.isArray(was);
       if ((await conflict.isVisible()) && isShared && !isList) {
         await button(mine, "Use theirs").click();
