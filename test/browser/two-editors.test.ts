@@ -164,7 +164,7 @@ it.each(Array.from({ length: sized(1, 3) }, (_, at) => seed + at))(
       moment: moments,
       rival: fc.option(fc.constantFrom(...names), { freq: 2 }),
     });
-    const random = await fc.sample(plans, { seed: own, numRuns: names.length, unbiased: true });
+    const random = await fc.sample(plans, { seed: own, numRuns: names.length });
     const rounds = [
       // The worst case: the same field, after its idle keys.
       ...names.map((name) => ({ name, moment: 1 + kinds[name]!.idleKeys.length, rival: null })),

@@ -14,7 +14,7 @@ const bytesAtOnce = 8_192;
 /** A run of escapes, except those of a line break. Its bound limits the stack of the match. */
 const escapes = /(?:\\["\\/t]|\\u(?!000[aA])[\da-fA-F]{4}){1,256}/g;
 
-/** The text `folded`. If it has a key of JSON, it also comes in the compact and the usual layout. */
+/** The text `folded`. With a key of JSON, it also comes in the compact and the usual layout. */
 export function spellingsOf(text: string): readonly string[] {
   const wanted = folded(text);
   const spaced = (gap: string): string => wanted.replace(/(":|,(?= *"[^"]*":)) */g, `$1${gap}`);
