@@ -66,6 +66,15 @@ it("says why there is nothing to restore where no history is kept", async () => 
   expect((await run("restore", "/plain", "--at", "10m")).err).toMatch(/are not kept\n$/);
 });
 
+it("names the child whose history is too short to restore its subtree", async () => {
+  await run("history", "on", "/deep", "--versions", "2");
+  await using client = await connect(hub.url);
+  const { stat } = await client.create("/deep/child", "0", { parents: true });
+  for (const data of "123") await client.set("/deep/child", data);
+  const { err } = await run("restore", "/deep", "--tree", "--at", `${stat.mzxid}`);
+  expect(err).toContain("because the history of /deep/child is shorter");
+});
+
 it("reports NO_HISTORY also to a client that may not ask for the cause", async () => {
   const client = await connect(hub.url);
   await client.create("/readable", "1", {
