@@ -22,6 +22,7 @@ export {
   forgivenStopsMax,
   isJobPath,
   type JobNote,
+  jobDelayedAt,
   jobErrorName,
   jobFailureIn,
   jobGroupIn,

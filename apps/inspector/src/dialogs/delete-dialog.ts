@@ -20,6 +20,7 @@ import { type Markup, reactive } from "../parts/page-element.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 import { type DeletionPlan, deletePlanned, planDeletion } from "./deletion.ts";
 import { ModalDialog } from "./modal.ts";
+import { delaysIn } from "./undo-outlook.ts";
 
 /** A deletion of more znodes needs the typed path, because its list can't be read at a glance. */
 const untypedMax = 10;
@@ -144,7 +145,7 @@ export class DeleteDialog extends ModalDialog {
       // Below a history of the root, the hub would also undo the part that it has.
       const ephemerals = plan.znodes.filter(({ stat }) => stat.ephemeralOwner !== null);
       const isUndoable = await patiently(() => tryUndoTxn(copse, zxid)).then(
-        (restored) => restored >= count - ephemerals.length,
+        (restored) => restored >= count - ephemerals.length - delaysIn(plan.znodes),
         () => false,
       );
       const below = count === 1 ? "" : ` and ${countOf(count - 1, "znode")} below it`;

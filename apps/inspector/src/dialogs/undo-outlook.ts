@@ -8,6 +8,7 @@ import type { Copse, Stat } from "@copse/client";
 import { history } from "@copse/client/history";
 import { inBatches, patiently } from "@copse/client/internal";
 import { parentOf } from "@copse/client/path";
+import { jobDelayedAt } from "@copse/protocol/layouts";
 import { historyBytesOf } from "../changes/history-policy.ts";
 import { policyPathOf, schemasAt, type ValueSchema } from "../model/policies.ts";
 import { jsonUnitsMax, parsed } from "../parts/kinds.ts";
@@ -68,10 +69,16 @@ export async function outlookOf(
   if (obstacle !== undefined) return () => `Undo can't restore it, because ${obstacle}.`;
   // A container goes with its last child, and a restored znode needs its parent.
   if (!isLasting((await patiently(() => copse.exists(parentOf(tops[0]!))))!)) return uncertain;
-  const rest =
-    lasting.length < znodes.length ? ", except for ephemeral, container and TTL znodes" : "";
+  const isWhole = lasting.length + delaysIn(znodes) === znodes.length;
+  const rest = isWhole ? "" : ", except for ephemeral, container and TTL znodes";
   return (why) =>
     new Blob([why]).size > whyBytesMax ? tooLarge : `One Undo in Changes restores it${rest}.`;
+}
+
+/** An undo restores a delay with its job, but doesn't count it. */
+export function delaysIn(znodes: readonly DoomedZnode[]): number {
+  const paths = new Set<unknown>(znodes.map(({ path }) => path));
+  return znodes.filter(({ path, stat }) => stat.ttl && paths.has(jobDelayedAt(path))).length;
 }
 
 function isLasting({ ephemeralOwner, ttl, container }: Stat): boolean {

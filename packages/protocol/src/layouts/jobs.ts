@@ -78,6 +78,12 @@ export function isJobPath(path: string): boolean {
   return jobPath.test(path);
 }
 
+/** Returns the job that a TTL znode at this path delays, if the path is that of a lease. */
+export function jobDelayedAt(path: string): string | undefined {
+  const found = /^(.*)\/leases\/(job-\d{10}[^/]*)$/.exec(path);
+  return found === null ? undefined : `${found[1]}/jobs/${found[2]}`;
+}
+
 /** Errors that differ only in numbers and ids have one pattern, such as "order N not found". */
 export function errorPatternOf(error: string): string {
   return error.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "N" : word));

@@ -15,6 +15,8 @@ export interface ZnodeState {
   readonly acl: Acl;
   readonly creations: number;
   readonly isForgotten: boolean;
+  /** Only before the deletion of a delayed job: the state's time at which its delay ends. */
+  readonly dueAt?: number;
 }
 
 export interface HistoryAuthor {

@@ -122,6 +122,7 @@ export class HistoryWriter {
     if (known === undefined) this.#znodes.set(path, { number: this.#znodes.size, state: is });
     else known.state = is;
     const parts: JsonPiece[] = [known?.number ?? literal(path), previous, bytes, before];
+    if (was?.dueAt !== undefined) parts.push(was.dueAt);
     return arrayOf(is === null ? parts : parts.concat(this.#partsOf(is)));
   }
 
@@ -150,7 +151,7 @@ type HeldChange =
       previous: number,
       bytes: number,
       was: 0 | 1 | HeldState,
-      ...is: HeldState | [],
+      ...isOrDueAt: HeldState | [] | [dueAt: number],
     ];
 type HeldTxn = readonly [
   zxid: number,
@@ -247,9 +248,10 @@ export class HistoryLoader {
     const [reference, previous, bytes, before] = held;
     const loaded = typeof reference === "number" ? this.#znodes[reference] : this.#open(reference);
     if (loaded === undefined) throw new Error("a snapshot's history has a change without a path");
-    const was =
+    const former =
       before === 1 ? loaded.state : before === 0 ? null : this.#stateOf(before, 0, loaded);
-    const is = held.length === 4 ? null : this.#stateOf(held as readonly unknown[], 4, loaded);
+    const was = held.length === 5 ? { ...former!, dueAt: held[4] } : former;
+    const is = held.length <= 5 ? null : this.#stateOf(held as readonly unknown[], 4, loaded);
     loaded.state = is;
     return new ZnodeChange(loaded.history, zxid, was, is, previous, bytes);
   }

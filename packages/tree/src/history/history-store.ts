@@ -214,7 +214,7 @@ export class HistoryStore {
     const last = znode.newest;
     const left = last?.is ?? null;
     // The state after the last change is stored once if the znode still has it.
-    const before = isEqualState(left, was) ? left : was;
+    const before = isEqualState(left, was) && was?.dueAt === undefined ? left : was;
     const bytes = bytesOfChange(znode.pathBytes, whyBytes, before, is);
     return new ZnodeChange(znode, zxid, before, is, last?.zxid ?? 0, bytes);
   }

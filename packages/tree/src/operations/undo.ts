@@ -17,6 +17,7 @@ import {
   type Undo,
   type WriteResult,
 } from "@copse/protocol";
+import { folderName } from "@copse/protocol/layouts";
 import type { Caller } from "../access/acl.ts";
 import { txnFormat } from "../formats.ts";
 import {
@@ -27,9 +28,11 @@ import {
   type ZnodeState,
 } from "../history/change.ts";
 import { couldRead, HistoryVisibility, mayFollow } from "../history/visibility.ts";
+import { namesake } from "../job-znodes.ts";
 import type { Tree } from "../tree.ts";
 import { isPersistent } from "../znode.ts";
 import type { CreateMode } from "./create-mode.ts";
+import { createDelay } from "./job-failures.ts";
 import { operate } from "./operation.ts";
 import { Work } from "./work.ts";
 
@@ -38,6 +41,8 @@ interface ZnodeRevert {
   to: ZnodeState | null;
   readonly from: ZnodeState | null;
   readonly zxid: number;
+  /** If the last change has deleted a delayed job. */
+  readonly dueAt: number | undefined;
 }
 
 /** With the znode that a create brings back, which has more than a request can give it. */
@@ -100,9 +105,28 @@ export function undo(
       if (refusal !== null) return false;
     }
     if (work.format >= txnFormat.restoredCounters) continueSequences(tree, found, write.since);
-    return isKept;
+    refusal = restoreDelays(work, found, caller, session);
+    return isKept && refusal === null;
   });
   return refusal ?? { znodes: found.size };
+}
+
+/** A job that comes back waits for the rest of its delay. */
+function restoreDelays(
+  work: Work,
+  found: ReadonlyMap<ZnodeHistory, ZnodeRevert>,
+  caller: Caller,
+  session: string,
+): Refusal | null {
+  const { tree } = work;
+  for (const [{ path }, { dueAt = 0 }] of found) {
+    const job = dueAt > tree.time ? tree.find(path) : undefined;
+    if (job === undefined || namesake(job, folderName.leases) !== undefined) continue;
+    const delay = { path: parentOf(parentOf(path)), acl: null, delayMs: dueAt - tree.time };
+    const refusal = createDelay(work, delay, job, null, caller, session);
+    if (refusal !== null) return refusal;
+  }
+  return null;
 }
 
 /**
@@ -212,7 +236,8 @@ function select(
         : refusalOf(change, known === undefined);
     if (++count > recursiveDeletes)
       refusal = refuse("TOO_LARGE", `an undo reverts at most ${recursiveDeletes} changes`, path);
-    if (known === undefined) found.set(znode, { from: is, to: was, zxid: change.zxid });
+    if (known === undefined) 
+      found.set(znode, { from: is, to: was, zxid: change.zxid, dueAt: was?.dueAt });
     else known.to = was;
     return refusal === null;
   });
