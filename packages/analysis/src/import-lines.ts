@@ -20,7 +20,7 @@ const warningsMax = 5;
 
 type LineFields = Readonly<Record<string, unknown>>;
 
-const knownFields = "path data data64 acl default ttl container counter ephemeral".split(" ");
+const knownFields = "path data data64 acl default ttl mtime container counter ephemeral".split(" ");
 
 /**
  * Returns each path once, parents first.

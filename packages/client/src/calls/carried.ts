@@ -12,7 +12,7 @@ export interface CarriedZnode {
   /** Its data. */
   readonly data: Data;
   /** The options with which it is created. */
-  readonly kind?: Pick<CreateKind, "acl" | "ttl" | "container">;
+  readonly kind?: Pick<CreateKind, "acl" | "ttl" | "mtime" | "container">;
   /** The ACL of descendants that are created without an ACL. */
   readonly defaultAcl?: readonly AclItem[];
   /** The number of its next sequential child. */
@@ -73,7 +73,7 @@ function isSystem(path: string): boolean {
 function carriedOf(top: string, { path, data, bytes, isDenied, stat }: LiveZnode): CarriedZnode {
   if (isDenied) throw new CopseError("NO_AUTH", "its data may not be read", { path });
   const kind = {
-    ...(stat.ttl === undefined ? {} : { ttl: stat.ttl }),
+    ...(stat.ttl === undefined ? {} : { ttl: stat.ttl, mtime: stat.mtime }),
     ...(stat.container === true ? { container: true } : {}),
   };
   const own = stat.ephemeralOwner === null ? {} : { isEphemeral: true };

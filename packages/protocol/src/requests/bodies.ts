@@ -25,7 +25,7 @@ interface FieldsByOp {
     DataBody &
       AclBody &
       FlagFields<"ephemeral" | "sequential" | "container" | "room" | "parents"> &
-      NumberFields<"ttl" | "counter">
+      NumberFields<"ttl" | "mtime" | "counter">
   >;
   set: AtPath<DataBody & NumberFields<"version">>;
   delete: AtPath<NumberFields<"version"> & FlagFields<"recursive">>;

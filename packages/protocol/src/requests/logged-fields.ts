@@ -18,7 +18,7 @@ type ReconfigField = "add" | "remove" | "drain" | "undrain" | "lead" | "order";
 
 interface LoggedFields {
   // By `write-text.ts`.
-  create: "path" | "value" | "ttl" | "acl" | "counter" | CreateFlag;
+  create: "path" | "value" | "ttl" | "mtime" | "acl" | "counter" | CreateFlag;
   set: "path" | "value" | "version";
   delete: "path" | "version" | "isRecursive";
   setAcl: "path" | "acl" | "defaultAcl" | "version";

@@ -89,6 +89,7 @@ function writeEndOfCreate(create: Create, to: PieceSink): void {
   if (create.isContainer) to.text(',"container":true');
   if (create.isRoom) to.text(',"room":true');
   if (create.ttl !== null) to.text(`,"ttl":${create.ttl}`);
+  if (create.mtime !== undefined) to.text(`,"mtime":${create.mtime}`);
   if (create.acl !== null) to.text(`,"acl":${JSON.stringify(create.acl)}`);
   if (create.parents) to.text(',"parents":true');
   if (create.counter !== undefined) to.text(`,"counter":${create.counter}`);

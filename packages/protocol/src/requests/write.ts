@@ -28,6 +28,8 @@ export interface Create {
   readonly parents: boolean;
   /** The first number of its children's sequence, for admins. */
   readonly counter?: number;
+  /** With `ttl`: the earlier time from which it counts. */
+  readonly mtime?: number;
   /** Lets the hub delete the znode when it is empty (O6). */
   readonly isRoom?: boolean;
 }
@@ -277,7 +279,8 @@ function decodeCreate(reader: FieldReader): Create | Refusal {
   const parents = reader.flag("parents");
   const counter = reader.optionalInteger("counter", 0, counterMax);
   if (isEphemeral && counter !== null) reader.blame("counter", "excludes ephemeral");
-  const create: Create = {
+  const mtime = ttl === null ? null : reader.optionalInteger("mtime", 0);
+  const plain: Create = {
     op: "create",
     path,
     value,
@@ -288,6 +291,7 @@ function decodeCreate(reader: FieldReader): Create | Refusal {
     acl,
     parents,
   };
+  const create = mtime === null ? plain : { ...plain, mtime };
   if (reader.flag("room")) {
     if (isEphemeral || isSequential || isContainer || (value ?? ttl ?? acl ?? counter) !== null)
       reader.blame("room", "excludes data and every option except parents");

@@ -126,7 +126,9 @@ function create(
   const acl = items === null ? inherited : tree.acls.of(items, revived?.acl.defaultItems ?? null);
   const kind = write.isRoom ? room : kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
   const born = origin ? { value, acl, kind, ...origin } : { value, acl, kind };
-  const stat = work.create(path, parent, born, revived?.creations ?? write.counter);
+  const isCopy = write.mtime !== undefined && work.format >= txnFormat.keptTimes;
+  const time = isCopy ? Math.min(write.mtime, tree.time) : tree.time;
+  const stat = work.create(path, parent, born, revived?.creations ?? write.counter, time);
   return new StatReply(work.zxid, path, stat);
 }
 
