@@ -1,5 +1,8 @@
 /** Keys, order, cancelling, clearing and counting of jobs. On simulated time. */
 import type { Copse } from "@copse/client";
+import { history, undo } from "@copse/client/history";
+import { carrySubtree, writeSubtree } from "@copse/client/subtree";
+import { formatSubtree, parseSubtree } from "@copse/client/subtree-text";
 import {
   cancelJob,
   clearJobs,
@@ -9,8 +12,10 @@ import {
   workQueue,
 } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
+import { digestOf, SnapshotLoader, SnapshotWriter } from "@copse/tree";
 import { describe, expect, it, vi } from "vitest";
 import { notesIn } from "../../support/job-notes.ts";
+import { RecordedMember } from "../../support/recorded-member.ts";
 import { aborted, linkTo, pathsIn } from "../../support/worker-clients.ts";
 
 async function queue() {
@@ -388,4 +393,70 @@ it("J7: done of a cancelled job is GUARD_FAILED", async () => {
   await cancelJob(await hub.connect(), "/q", path);
   await aborted(job.signal);
   await expect(job.done()).rejects.toMatchObject({ code: "GUARD_FAILED" });
+});
+
+describe("a delayed job", () => {
+  const deleteQueue = { op: "delete", path: "/q", recursive: true } as const;
+
+  it.each([
+    ["its queue", (copse: Copse) => copse.calls.write(deleteQueue, {})],
+    ["the job", (copse: Copse) => copse.delete("/q/jobs/job-0000000000")],
+    ["all jobs", (copse: Copse) => clearJobs(copse, "/q")],
+  ])("[V15] keeps its time if the deletion of %s is undone", async (_, remove) => {
+    const { hub, copse, jobs } = await queue();
+    await copse.create("/copse/history/q", "{}", { parents: true });
+    await jobs.put("later", { delayMs: 10_000 });
+    await hub.advance(3_000);
+    await remove(copse);
+    const [deletion] = (await history(copse, "/q/jobs/job-0000000000")).changes;
+    await hub.advance(3_000);
+    await undo(copse, deletion!.zxid);
+    await hub.advance(3_500);
+    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 0, delayed: 1 });
+    await hub.advance(1_000);
+    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 1, delayed: 0 });
+  });
+
+  it("[V15] comes back ready if its time has passed", async () => {
+    const { hub, copse, jobs } = await queue();
+    await copse.create("/copse/history/q", "{}", { parents: true });
+    await jobs.put("later", { delayMs: 1_000 });
+    const { zxid } = await copse.calls.write(deleteQueue, {});
+    await hub.advance(2_000);
+    await undo(copse, zxid);
+    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 1, delayed: 0 });
+  });
+
+  it.each([24, 25])("[V15] has its time in the history of format %i", async (heldFormat) => {
+    const hub = await new RecordedMember(0, ["1"], { heldFormat }).withClients({});
+    await hub.call(
+      1,
+      { op: "create", path: "/copse/history/q", data: "{}", parents: true },
+      { op: "putDelayedJob", path: "/q", delayMs: 10_000 },
+      deleteQueue,
+    );
+    const { tree } = hub.member;
+    const [writer, loader] = [new SnapshotWriter(tree), new SnapshotLoader()];
+    const text = writer.piece(1_000_000)!;
+    loader.add(text);
+    const loaded = loader.finish();
+    const { dueAt } = loaded.history.newestOf("/q/jobs/job-0000000000")!.was!;
+    expect(digestOf(loaded)).toBe(digestOf(tree));
+    expect([dueAt !== undefined, text.includes('"format":12')]).toEqual([
+      heldFormat === 25,
+      heldFormat === 25,
+    ]);
+  });
+
+  it("[O6] keeps its time in an export", async () => {
+    const { hub, copse, jobs } = await queue();
+    await jobs.put("later", { delayMs: 10_000 });
+    const lines = [...formatSubtree((await carrySubtree(copse, "/q")).znodes, "")];
+    await hub.advance(6_000);
+    await writeSubtree(copse, "/copy", parseSubtree(lines).znodes);
+    await hub.advance(3_500);
+    expect(await countJobs(copse, "/copy")).toMatchObject({ waiting: 0, delayed: 1 });
+    await hub.advance(1_000);
+    expect(await countJobs(copse, "/copy")).toMatchObject({ waiting: 1, delayed: 0 });
+  });
 });

@@ -236,7 +236,7 @@ function select(
         : refusalOf(change, known === undefined);
     if (++count > recursiveDeletes)
       refusal = refuse("TOO_LARGE", `an undo reverts at most ${recursiveDeletes} changes`, path);
-    if (known === undefined) 
+    if (known === undefined)
       found.set(znode, { from: is, to: was, zxid: change.zxid, dueAt: was?.dueAt });
     else known.to = was;
     return refusal === null;
