@@ -167,7 +167,7 @@ it("refuses a move that would lose a schema, a history or a quota", async () => 
     [
       "/config/limited",
       "/config/free",
-      "the schema of /config/limited/part, the history settings of /config/limited, and the quota of /config/limited",
+      "the schema of /config/limited/part and the quota of /config/limited",
     ],
     ["/config/shop", "/config/store", "the schema of /config/shop"],
     ["/config/plain", "/plain", "the history settings of /config/plain"],
@@ -216,7 +216,7 @@ it("an interrupted move says what is done, and stops at another client's znode",
     };
     const { calls } = view.model.copse;
     const { read, write } = calls;
-    const error = { brand: "copse.error", code: "UNAVAILABLE", outcome: "none" };
+    const error = { brand: "copse.error", code: "UNAVAILABLE", outcome: "none", retryable: true };
     calls.write = async (message, options) => {
       const reply = await write(message, options);
       const fail = (): Promise<never> => Promise.reject(error);
@@ -233,6 +233,7 @@ it("an interrupted move says what is done, and stops at another client's znode",
   await team.admin.create("/config/half/n399", "theirs");
   await press(page, "Continue");
   await page.getByText("Another client has changed the target at /config/half/n399,").waitFor();
+  await button(page, "Dry run").waitFor();
   expect(await team.admin.exists("/config/half/n398")).toBeNull();
   expect(await exported("/config/long")).toBe(source);
   await end(opened);
@@ -290,5 +291,77 @@ it("explains a wrong path, a binary file and an unreadable child", async () => {
   await importInto(page, "/config/mixed", "a.png", Buffer.from([137, 80, 255]));
   await dryRun(page);
   await page.getByText("The file a.png is not UTF-8 text").waitFor();
+  await press(page, "Cancel");
+  const edited = (await exported("/config/flags")).replace("Winter", "Summer");
+  await importInto(page, "/config/mixed", "edited.ndjson", edited);
+  await dryRun(page);
+  await page.getByText("If you have edited it, remove its first and last line").waitFor();
+  await end(opened);
+});
+
+it("a dry run names what the hub would refuse", async () => {
+  const { admin } = team;
+  await admin.create("/config/many");
+  const children = Array.from({ length: 600 }, (_, at) => `/config/many/n${100 + at}`);
+  await admin.multi(children.map((path) => ({ op: "create", path, data: "1" })));
+  await admin.set("/config/many/n699", '"text"');
+  await admin.create("/copse/history/config/numbers", '{"schema":{"*":{"type":"number"}}}');
+  await admin.create("/config/parent");
+  await admin.calls.write({ op: "setAcl", path: "/config/parent", default: admins }, {});
+  await admin.create("/config/fixed/in", "1", { parents: true });
+  await admin.setAcl("/config/fixed", [
+    { scheme: "world", id: "anyone", perms: ["read", "create"] },
+  ]);
+  const opened = await open("overview");
+  const { page } = opened;
+  for (const [action, from, to, cause] of [
+    ["Copy", "many", "numbers", /doesn't fit its schema.*\/config\/numbers\/n699/],
+    ["Copy", "parent", "heir", "may not set the ACL or the default ACL of /config/heir."],
+    ["Move", "fixed", "out", "may not delete /config/fixed/in."],
+  ] as const) {
+    await choose(page, `/config/${from}`, `${action} to …`);
+    await dryRun(page, `/config/${to}`);
+    await page.getByText(cause).waitFor();
+    expect([await button(page, action).count(), await admin.exists(`/config/${to}`)]).toEqual([
+      0,
+      null,
+    ]);
+    await press(page, "Cancel");
+  }
+  await choose(page, "/config/flags", "Copy to …");
+  await dryRun(page, "/config/shop");
+  await page.getByLabel("Those that exist").selectOption("overwrite");
+  await page.getByText("doesn't fit its schema").waitFor();
+  expect(await button(page, "Copy").isDisabled()).toBe(true);
+  await inspect(page, "refused-copy");
+  await page.getByLabel("Those that exist").selectOption("skip");
+  await confirm(page, "Copy");
+  await end(opened);
+});
+
+it("an export and its import name a schema that stays behind, and keep an odd name", async () => {
+  const name = ".db:5432 (1)";
+  await team.admin.create(`/config/${name}`, "1");
+  await team.admin.create(`/copse/history/config/${name}`, '{"schema":{".":{"type":"number"}}}');
+  await team.admin.create("/config/other");
+  const opened = await open("overview");
+  const { page } = opened;
+  const started = page.waitForEvent("download");
+  await choose(page, `/config/${name}`, "Export");
+  await page.getByText(`The file doesn't have the schema of /config/${name}`).waitFor();
+  const download = await started;
+  const file = await download.path();
+  const note = "had a schema where it was exported, but has none here";
+  await importInto(page, "/config/other", download.suggestedFilename(), readFileSync(file));
+  await dryRun(page);
+  await page.getByText(`/config/other/${name} ${note}`).waitFor();
+  await dryRun(page, `/config/${name}`);
+  await page.getByLabel("Those that exist").waitFor();
+  expect(await page.getByText(note).count()).toBe(0);
+  const errorsOf = async (...words: string[]): Promise<string> =>
+    (await copse(team.url, ...words, "--token-file", tokenFile)).err;
+  expect(await errorsOf("export", `/config/${name}`)).toContain("left out the schema of");
+  expect(await errorsOf("export", "/config/other")).toBe("");
+  expect(await errorsOf("import", "/config/other/db", "--file", file)).toContain(note);
   await end(opened);
 });

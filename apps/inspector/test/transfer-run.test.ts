@@ -7,6 +7,7 @@ import type { Conflict } from "@copse/client/subtree";
 import { formatSubtree } from "@copse/client/subtree-text";
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { fileNameOf, nameInFile } from "../src/transfers/file-names.ts";
 import { planCopy, planImport, type Transfer } from "../src/transfers/transfer-plan.ts";
 import { TransferRun } from "../src/transfers/transfer-run.ts";
 
@@ -14,11 +15,13 @@ const acl = [
   { scheme: "world", id: "anyone", perms: ["read", "write", "create", "delete", "admin"] },
   { scheme: "ip", id: "127.0.0.1", perms: ["read"] },
 ] as const;
+let hub: TestEnsemble;
 let copse: Copse;
 
 /** The batches begin at the top, at n349 and at n599. */
 beforeEach(async () => {
-  copse = await new TestEnsemble().connect();
+  hub = new TestEnsemble();
+  copse = await hub.connect();
   await copse.create("/from", "top", { acl });
   const paths = Array.from({ length: 511 }, (_, at) => `/from/n${100 + at}`);
   await copse.multi(paths.map((path) => ({ op: "create", path, data: path, acl })));
@@ -60,7 +63,9 @@ describe.each(["import", "copy", "move"] as const)("a continued %s", (what) => {
     async (batch) => {
       const text = await exported("/from");
       const resume = await interrupted(what, batch);
-      expect(await resume()).toBe("511 znodes written.");
+      expect(await resume()).toBe(
+        `511 znodes written.${what === "move" ? " /from is deleted." : ""}`,
+      );
       expect(await exported("/to")).toBe(text);
     },
   );
@@ -133,4 +138,81 @@ it("leaves no parents behind if it says that nothing was written", async () => {
   await expect(run.run(copse, new AbortController().signal, () => {})).rejects.toThrow("majority");
   expect(run.progress).toBe("Nothing was written.");
   expect(await copse.exists("/new")).toBeNull();
+});
+
+async function move(from: string, to: string, meanwhile = async () => {}): Promise<string> {
+  const plan = await planCopy(copse, "move", from, to);
+  await meanwhile();
+  return new TransferRun(plan, "fail").run(copse, new AbortController().signal, () => {});
+}
+
+describe("a move that is repeated", () => {
+  it("finishes the copy", async () => {
+    const text = await exported("/from");
+    await interrupted("move", "refused");
+    expect(await move("/from", "/to")).toBe(
+      "261 znodes written, 250 left as they were. /from is deleted.",
+    );
+    expect([await exported("/to"), await copse.exists("/from")]).toEqual([text, null]);
+  });
+
+  it("finishes the deletion", async () => {
+    const text = await exported("/from");
+    await (await interrupted("copy", "refused"))();
+    await copse.delete("/from/n609");
+    await move("/from", "/to");
+    expect([await exported("/to"), await copse.exists("/from")]).toEqual([text, null]);
+  });
+
+  it.each([
+    ["other data", () => copse.set("/to/n100", "theirs")],
+    ["another znode", () => copse.create("/to/theirs")],
+  ])("is refused if the target has %s", async (_, interfere) => {
+    await interrupted("move", "refused");
+    await interfere();
+    await expect(move("/from", "/to")).rejects.toMatch("/to exists already, and differs");
+  });
+});
+
+it("a moved znode keeps its TTL, and ends when it would have", async () => {
+  await copse.create("/a/long", "1", { ttl: 10_000, parents: true });
+  await copse.create("/a/parent", "1", { ttl: 1 });
+  await copse.create("/a/parent/child");
+  await hub.advance(6_000);
+  await move("/a", "/b");
+  await hub.advance(3_000);
+  expect(await copse.exists("/b/long")).toMatchObject({ ttl: 10_000 });
+  await hub.advance(2_500);
+  expect((await copse.children("/b")).children).toEqual(["parent"]);
+});
+
+describe("the settings of a moved subtree", () => {
+  const number = { type: "number", minimum: 1 };
+  const set = (path: string, settings: object, root = "history") =>
+    copse.create(`/copse/${root}${path}`, JSON.stringify(settings), { parents: true });
+  beforeEach(async () => {
+    await copse.create("/a/b", "1", { parents: true });
+    await set("/a", { versions: 100, schema: { b: number, "later/*": true } });
+  });
+
+  it("may be at the new path, or above it", async () => {
+    await set("/c", { schema: { "*/b": { minimum: 1, type: "number" }, "*/later/*": true } });
+    expect(await move("/a", "/c/d")).toBe("2 znodes written. /a is deleted.");
+  });
+
+  it.each([
+    ["the schema of /a/b", { schema: { b: {}, "later/*": true } }],
+    ["the schema of /a/later/*", { schema: { b: number } }],
+    ["the history settings of /a", { versions: 5, schema: { b: number, "later/*": true } }],
+  ])("include %s", async (lost, settings) => {
+    await set("/c", settings);
+    await expect(move("/a", "/c")).rejects.toMatch(`it would lose ${lost}.`);
+  });
+});
+
+it("the name of a file gives the name of its znode back", () => {
+  for (const name of ["pay", "db:5432", ".hidden", "report (1)", "a%2Fb", "café 1", "x.json"])
+    for (const number of ["", " (2)"])
+      expect(nameInFile(fileNameOf(name).replace(/\.ndjson$/, `${number}$&`))).toBe(name);
+  for (const name of ["100%", "a%2Fb", "%41"]) expect(nameInFile(`${name}.ndjson`)).toBe(name);
 });

@@ -54,10 +54,16 @@ export function parseImport(
     znodes.set(path, { ...znode, path });
     lines.set(path, line);
   };
-  const { salt } = parseSubtree(text, { isUnchecked, onZnode });
+  const head = parseSubtree(text, { isUnchecked, onZnode });
   const rest = warnings.splice(warningsMax).length;
   if (rest > 0) warnings.push(`and ${rest} more warnings`);
-  return { znodes: parentsFirst([...znodes.values()]), salt, lines, warnings };
+  return { ...head, znodes: parentsFirst([...znodes.values()]), lines, warnings };
+}
+
+/** True if the message of `parseImport` may be that of an export that a person has edited. */
+export function mayBeEdited(message: string, isUnchecked: boolean): boolean {
+  const isCut = isUnchecked && message.endsWith("line is missing");
+  return isCut || /checksum differs|after the end/.test(message);
 }
 
 /** Other programs add their own fields, so a line is refused only if a part of it would be lost. */

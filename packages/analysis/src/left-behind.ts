@@ -1,83 +1,147 @@
 /**
- * Finds the settings of a subtree that its copy would lack. They are stored by path below `/copse`,
- * and a history's past versions can't be given another path.
+ * Finds the settings of a subtree that its copy or its export would lack. They are stored by path
+ * below `/copse`, so a copy has only those that its new place has already.
  */
 import { type Copse, isCopseError } from "@copse/client";
-import { history } from "@copse/client/history";
-import { absolutePath, parentOf } from "@copse/client/path";
+import { inBatches } from "@copse/client/internal";
+import { absolutePath, joinPath, parentOf, relativePath } from "@copse/client/path";
 import { type CarriedZnode, readSubtree } from "@copse/client/subtree";
-import { policyPathOf, schemasAt } from "../model/policies.ts";
-import { isFields, parsed } from "../parts/kinds.ts";
-import { spelledOut } from "../parts/names.ts";
+import { isFields, type JsonFields } from "@copse/protocol/layouts";
+import { parsed } from "./kinds.ts";
 
-const quotaRoot = "/copse/quota";
+const [policyRoot, quotaRoot] = ["/copse/history", "/copse/quota"];
+const defaultLimits = { versions: 100, bytes: 16_777_216 };
 
-export interface LeftBehind {
-  /** Such as "the quota of /shop". */
-  readonly settings: readonly string[];
-  readonly hasHistory: boolean;
-}
-
-export async function leftBehind(
-  copse: Copse,
-  source: string,
+/** `schemaFor` of the package `tree`, which a page loads on demand. */
+export type SchemaLookup = (
+  schemas: Readonly<Record<string, object | boolean>>,
   top: string,
-  znodes: readonly CarriedZnode[],
-): Promise<LeftBehind> {
-  const [policies, quotas, schemaOfOld, schemaOfNew, hasHistory, keepsHistory, { policy }] =
-    await Promise.all([
-      settingsWithin(copse, policyPathOf("/"), source),
-      settingsWithin(copse, quotaRoot, source),
-      schemasAt(copse, source),
-      schemasAt(copse, top),
-      isRecorded(copse, source),
-      isRecorded(copse, top),
-      history(copse, source, { scope: "tree", limit: 1, data: false }),
-    ]);
-  const unchecked = znodes.find(({ path }) => {
-    const [was, is] = [
-      schemaOfOld(absolutePath(source, path)),
-      schemaOfNew(absolutePath(top, path)),
-    ];
-    return was !== null && was !== is && JSON.stringify(was) !== JSON.stringify(is);
-  });
-  const isHidden =
-    policy !== null && (await copse.exists(policyPathOf(policy)).catch(nullIfUnseen)) === null;
-  const withSchema = unchecked
-    ? absolutePath(source, unchecked.path)
-    : policies.find(([, one]) => isFields(one) && "schema" in one)?.[0];
-  const withHistory = policies[0]?.[0] ?? (hasHistory && !keepsHistory ? source : undefined);
-  const named = (what: string, path?: string): string[] =>
-    path === undefined ? [] : [`${what} of ${spelledOut(path)}`];
-  const settings = [
-    ...named("the schema", withSchema),
-    ...named("the history settings", withHistory),
-    ...named("the quota", quotas[0]?.[0]),
-    ...named("the settings, which you may not read,", isHidden ? policy : undefined),
-  ];
-  return { settings, hasHistory };
+  path: string,
+) => unknown;
+
+/** For each kind of setting, the first path that would lose it. */
+export interface LeftBehind {
+  readonly schema: string | undefined;
+  readonly history: string | undefined;
+  readonly quota: string | undefined;
 }
 
 /** By the paths that they concern. */
-async function settingsWithin(
+type Settings = ReadonlyMap<string, JsonFields>;
+
+/** @param top null for an export, which lacks only the history settings inside its subtree */
+export async function leftBehind(
   copse: Copse,
-  root: string,
+  source: string,
+  top: string | null,
+  znodes: readonly CarriedZnode[],
+  schemaFor: SchemaLookup,
+): Promise<LeftBehind> {
+  const none: Settings = new Map();
+  const [policies, quotas, newPolicies, newQuotas] = await Promise.all([
+    settingsAround(copse, policyRoot, source),
+    settingsAround(copse, quotaRoot, source),
+    top === null ? none : settingsAround(copse, policyRoot, top),
+    top === null ? none : settingsAround(copse, quotaRoot, top),
+  ]);
+  const isOwn = (path: string): boolean => `${path}/`.startsWith(joinPath(source, ""));
+  const moved = (path: string): string => absolutePath(top ?? source, relativePath(source, path));
+  const paths = [
+    ...znodes.map(({ path }) => absolutePath(source, path)),
+    // Settings also concern znodes that don't exist yet.
+    ...[...policies].flatMap((policy) => namedBy(policy, source)).filter(isOwn),
+  ];
+  const losesSchema = (path: string): boolean => {
+    const was = schemaAt(policies, path, schemaFor);
+    return was !== undefined && !isSame(was, schemaAt(newPolicies, moved(path), schemaFor));
+  };
+  const losesHistory = (path: string): boolean => {
+    const [was, is] = [limitsAt(policies, path), limitsAt(newPolicies, moved(path))];
+    return policies.has(path) ? !isSame(was, is) : top !== null && was !== null && is === null;
+  };
+  const losesQuota = (path: string): boolean =>
+    isOwn(path) && !isSame(quotas.get(path), newQuotas.get(moved(path)));
+  return {
+    schema: paths.find(losesSchema),
+    history: paths.find(losesHistory),
+    quota: [...quotas.keys()].find(losesQuota),
+  };
+}
+
+/** Such as "the schema of /shop and the quota of /shop", or "". */
+export function lossesOf(
+  { schema, history, quota }: LeftBehind,
+  shown: (path: string) => string = (path) => path,
+): string {
+  const all = Object.entries({ schema, "history settings": history, quota });
+  return new Intl.ListFormat("en").format(
+    all.flatMap(([what, path]) => (path === undefined ? [] : `the ${what} of ${shown(path)}`)),
+  );
+}
+
+/** False if no schema judges what is written to this path, which need not exist. */
+export async function hasSchema(
+  copse: Copse,
   path: string,
-): Promise<readonly (readonly [string, unknown])[]> {
-  const znodes = (await readSubtree(copse, root + path).catch(nullIfUnseen)) ?? [];
-  return znodes
-    .filter(({ data, isDenied }) => data !== null || isDenied)
-    .map((znode) => [znode.path.slice(root.length), parsed(znode.data)] as const);
+  schemaFor: SchemaLookup,
+): Promise<boolean> {
+  return schemaAt(await settingsAround(copse, policyRoot, path), path, schemaFor) !== undefined;
 }
 
-/** By the nearest policy. The path need not exist. */
-async function isRecorded(copse: Copse, path: string): Promise<boolean> {
-  const policy = parsed((await copse.get(policyPathOf(path)).catch(nullIfUnseen))?.data ?? null);
-  if (isFields(policy)) return policy["versions"] !== 0;
-  return path !== "/" && isRecorded(copse, parentOf(path));
+/** The path of a policy, and those of its schemas as they continue below `source`. */
+function namedBy([at, { schema }]: readonly [string, JsonFields], source: string): string[] {
+  const depth = wayOf(source).length - 1;
+  const paths = Object.keys(isFields(schema) ? schema : {}).map((key) =>
+    absolutePath(at, key).split("/").filter(Boolean).slice(depth).reduce(joinPath, source),
+  );
+  return [at, ...paths];
 }
 
-function nullIfUnseen(error: unknown): null {
-  if (isCopseError(error, "NO_NODE") || isCopseError(error, "NO_AUTH")) return null;
+function schemaAt(policies: Settings, path: string, schemaFor: SchemaLookup): unknown {
+  const top = wayOf(path).find((at) => isFields(policies.get(at)?.["schema"]));
+  return top && schemaFor(policies.get(top)!["schema"] as Parameters<SchemaLookup>[0], top, path);
+}
+
+/** Null if no history is kept. */
+function limitsAt(policies: Settings, path: string): JsonFields | null {
+  const top = wayOf(path).find((at) => policies.has(at));
+  if (top === undefined) return null;
+  const { versions, bytes } = { ...defaultLimits, ...policies.get(top) };
+  return versions === 0 ? null : { versions, bytes };
+}
+
+/** The settings above, at and below a path that this client may read. */
+async function settingsAround(copse: Copse, root: string, path: string): Promise<Settings> {
+  const znodeOf = (at: string): string => (at === "/" ? root : root + at);
+  const above = await inBatches(wayOf(path).slice(1), (at) =>
+    copse.get(znodeOf(at)).then(({ data }) => [{ path: znodeOf(at), data }], orUnseen),
+  );
+  const below = await readSubtree(copse, znodeOf(path)).catch(orUnseen);
+  return new Map(
+    [...above.flat(), ...below].flatMap(({ path: at, data }) => {
+      const settings = parsed(data);
+      return isFields(settings) ? [[at.slice(root.length) || "/", settings]] : [];
+    }),
+  );
+}
+
+/** The path and its ancestors, the nearest first. */
+function wayOf(path: string): readonly string[] {
+  return path === "/" ? [path] : [path, ...wayOf(parentOf(path))];
+}
+
+/** Ignores the order of keys. */
+function isSame(one: unknown, other: unknown): boolean {
+  const sorted = (_: string, value: unknown): unknown =>
+    isFields(value)
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value;
+  return JSON.stringify(one, sorted) === JSON.stringify(other, sorted);
+}
+
+function orUnseen(error: unknown): never[] {
+  // The settings of a path near the limit of length would have a path beyond it.
+  const codes = ["NO_NODE", "NO_AUTH", "BAD_ARGUMENTS"] as const;
+  if (codes.some((code) => isCopseError(error, code))) return [];
   throw error;
 }

@@ -4,9 +4,9 @@
  * Invariant: each znode that is written gets its ACL, its default ACL and its sequence counter,
  * unless the caller leaves them out.
  */
-import { type Copse, CopseError } from "@copse/client";
+import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { inBatches, patiently } from "@copse/client/internal";
-import { absolutePath } from "@copse/client/path";
+import { absolutePath, relativePath } from "@copse/client/path";
 import {
   type CarriedZnode,
   carrySubtree,
@@ -17,7 +17,8 @@ import {
   withAcls,
   writeSubtree,
 } from "@copse/client/subtree";
-import { isSalted, type SubtreeText } from "@copse/client/subtree-text";
+import { formatSubtree, isSalted, type SubtreeText } from "@copse/client/subtree-text";
+import { hasSchema, type LeftBehind, leftBehind, type SchemaLookup } from "./left-behind.ts";
 
 /** @throws CopseError NO_NODE; NO_AUTH with the path that may not be read whole */
 export async function readExport(
@@ -32,7 +33,30 @@ export async function readExport(
   return acls ? { ...carried, znodes: await withAcls(copse, path, carried.znodes) } : carried;
 }
 
-export async function saltOf(copse: Copse): Promise<string> {
+/** The lines of an export, and the settings that they lack. */
+export async function formatExport(
+  copse: Copse,
+  path: string,
+  znodes: readonly CarriedZnode[],
+  schemaFor: SchemaLookup,
+): Promise<{ readonly lines: Iterable<string>; readonly left: LeftBehind }> {
+  const left = await leftBehind(copse, path, null, znodes, schemaFor);
+  const hadSchema = left.schema && relativePath(path, left.schema);
+  return { lines: formatSubtree(znodes, await saltOf(copse), hadSchema), left };
+}
+
+/** Returns a path that had a schema where it was exported, and has none below `top`. */
+export async function uncheckedPathOf(
+  copse: Copse,
+  top: string,
+  { hadSchema }: SubtreeText,
+  schemaFor: SchemaLookup,
+): Promise<string | undefined> {
+  const path = hadSchema && absolutePath(top, hadSchema);
+  return path && !(await hasSchema(copse, path, schemaFor)) ? path : undefined;
+}
+
+async function saltOf(copse: Copse): Promise<string> {
   return (await patiently(() => copse.ensemble())).salt ?? "";
 }
 
@@ -76,10 +100,14 @@ export async function writeImport(
   const terms = { ...options, overwritesAcls: true, counters: isDirect };
   const totals = await writeSubtree(copse, top, znodes.slice(from), terms);
   // A folder that was skipped may have got children with higher numbers than its own.
-  if (counters && (!isDirect || totals.skipped + from > 0))
+  if (counters && !options.dryRun && (!isDirect || totals.skipped + from > 0))
     await inBatches(
       counted,
-      ({ path, counter }) => raiseCounter(copse, absolutePath(top, path), counter!, options.signal),
+      ({ path, counter, kind }) =>
+        raiseCounter(copse, absolutePath(top, path), counter!, options.signal).catch((error) => {
+          // Its TTL may have run out.
+          if (kind?.ttl === undefined || !isCopseError(error, "NO_NODE")) throw error;
+        }),
       options.signal,
     );
   return totals;

@@ -1,5 +1,5 @@
 /** What the command says about an imported file: warnings, advice, and the line of an error. */
-import { ancestorsOf, parseImport } from "@copse/analysis/import-lines";
+import { ancestorsOf, mayBeEdited, parseImport } from "@copse/analysis/import-lines";
 import { isCopseError } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import type { Conflict } from "@copse/client/subtree";
@@ -39,7 +39,7 @@ function* linesIn(text: string): Generator<string> {
 
 function adviceFor(message: string, lines: Iterable<string>, isUnchecked: boolean): string {
   const isCut = message.endsWith("line is missing");
-  if (/checksum differs|after the end/.test(message) || (isCut && isUnchecked))
+  if (mayBeEdited(message, isUnchecked))
     return '. If you have edited it, remove its first and last line, {"copse":…} and {"end":…}, and pass --unchecked. Otherwise it is damaged, so export it again';
   try {
     if (isCut) parseSubtree(lines, { isUnchecked: true });

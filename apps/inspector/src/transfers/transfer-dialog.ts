@@ -6,11 +6,11 @@
  */
 
 import "../dialogs/affected-view.ts";
-import { saltOf } from "@copse/analysis/transfer";
+import { lossesOf } from "@copse/analysis/left-behind";
+import { formatExport } from "@copse/analysis/transfer";
 import { isCopseError } from "@copse/client";
 import { nameOf } from "@copse/client/path";
 import type { Conflict } from "@copse/client/subtree";
-import { formatSubtree } from "@copse/client/subtree-text";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { ModalDialog } from "../dialogs/modal.ts";
@@ -19,10 +19,13 @@ import { dialogStyles } from "../parts/form-styles.ts";
 import { spelledOut } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, reactive } from "../parts/page-element.ts";
-import { sentence } from "../parts/sentence.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
+import { schemaFor } from "../values/schema-keys.ts";
+import { fileNameOf } from "./file-names.ts";
 import {
+  causeOf,
   isSamePlan,
+  obstacleOf,
   planCopy,
   planImport,
   readWhole,
@@ -39,9 +42,16 @@ const conflicts: Readonly<Record<Conflict, string>> = {
 };
 const listedMax = 1_000;
 
+interface PlannedTransfer {
+  readonly kind: "planned";
+  readonly plan: TransferPlan;
+  /** Why the hub would refuse to overwrite the znodes that exist. */
+  readonly obstacle: string | null;
+}
+
 type TransferStep =
   | { readonly kind: "asking" | "planning" }
-  | { readonly kind: "planned"; readonly plan: TransferPlan }
+  | PlannedTransfer
   | {
       readonly kind: "running";
       readonly plan: TransferPlan;
@@ -87,15 +97,17 @@ export class TransferDialog extends ModalDialog {
   async export(): Promise<string> {
     const { copse, selectedPath: path } = this.model;
     const { znodes, ephemerals } = await readWhole(copse, path);
-    const lines = Array.from(formatSubtree(znodes, await saltOf(copse)), (line) => `${line}\n`);
+    const file = await formatExport(copse, path, znodes, schemaFor);
+    const lines = Array.from(file.lines, (line) => `${line}\n`);
     const link = document.createElement("a");
     link.href = URL.createObjectURL(new Blob(lines, { type: "application/x-ndjson" }));
-    link.download = `${nameOf(path) || "copse"}.ndjson`;
+    link.download = fileNameOf(nameOf(path) || "copse");
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
     const left =
       ephemerals.length === 0 ? "" : `; ${countOf(ephemerals.length, "ephemeral")} left out`;
-    return `Exported ${countOf(znodes.length, "znode")}${left}.`;
+    const lost = lossesOf(file.left, spelledOut);
+    return `Exported ${countOf(znodes.length, "znode")}${left}.${lost && ` The file doesn't have ${lost}.`}`;
   }
 
   override render(): TemplateResult {
@@ -126,14 +138,14 @@ export class TransferDialog extends ModalDialog {
         placeholder=${what === "import" ? "A child with the name of the file" : nothing}
         @input=${({ target }: Event) => this.#ask((target as HTMLInputElement).value)} /></label>
       ${what === "move" && !isFixed ? html`<copse-affected .paths=${[this.#path]}></copse-affected>` : nothing}
-      ${step.kind === "planned" ? this.#plan(step.plan) : nothing}
+      ${step.kind === "planned" ? this.#plan(step) : nothing}
       ${step.kind === "running" ? this.#progress(step.run?.done ?? 0, step.plan.znodes.length) : nothing}
       ${this.feedbackNotice}
       <div class="row">${this.#buttons(what)}</div>
     </form>`;
   }
 
-  #plan(plan: TransferPlan): TemplateResult {
+  #plan({ plan, obstacle }: PlannedTransfer): TemplateResult {
     const { what, znodes, ephemerals, created, present, top, exposure, notes } = plan;
     const gains = exposure[this.conflict === "overwrite" ? "overwrite" : "skip"];
     const choose = ({ target }: Event): unknown =>
@@ -149,7 +161,8 @@ export class TransferDialog extends ModalDialog {
         ${what === "move" ? "Then the old ones are deleted, unless they have changed in the meantime." : ""}
       </p>
       ${listOf("To create", created)}${listOf("Existing", present)}
-      ${present.length === 0 ? nothing : choice}
+      ${present.length === 0 ? nothing : what === "move" ? html`<p>Those are exact copies, as an interrupted move leaves them. This move finishes it.</p>` : choice}
+      ${obstacle !== null && this.conflict === "overwrite" ? notice("bad", obstacle) : nothing}
       ${listOf("Left out, because ephemerals belong to sessions", ephemerals)}
       ${
         gains.length === 0
@@ -179,8 +192,9 @@ export class TransferDialog extends ModalDialog {
       planned: titles[what],
       interrupted: "Continue",
     }[step.kind];
+    const isRefused = step.kind === "planned" && step.obstacle && this.conflict === "overwrite";
     return html`${this.cancelButton(step.kind === "interrupted" ? "Close" : "Cancel")}
-      <button class="primary" ?disabled=${this.isOff} @click=${onlyFirstClick}>${title}</button>`;
+      <button class="primary" ?disabled=${this.isOff || Boolean(isRefused)} @click=${onlyFirstClick}>${title}</button>`;
   }
 
   async #submit(event: SubmitEvent): Promise<void> {
@@ -189,7 +203,8 @@ export class TransferDialog extends ModalDialog {
     if (step.kind === "asking") return this.#dryRun();
     if (step.kind === "interrupted") return this.#run(step.plan, step.run);
     if (step.kind !== "planned") return;
-    if (step.plan.present.length === 0 || this.conflict !== "fail") return this.#run(step.plan);
+    const isDecided = step.plan.what === "move" || this.conflict !== "fail";
+    if (step.plan.present.length === 0 || isDecided) return this.#run(step.plan);
     this.fail(
       "Nothing was written. Choose what happens to the znodes that exist, or another path.",
     );
@@ -199,9 +214,9 @@ export class TransferDialog extends ModalDialog {
     const planning = { kind: "planning" } as const;
     [this.step, this.feedback] = [planning, null];
     try {
-      const plan = await this.#makePlan();
+      const planned = await this.#tried(await this.#makePlan());
       // The user may have changed a field meanwhile, or closed the dialog.
-      if (this.step === planning) this.step = { kind: "planned", plan };
+      if (this.step === planning) this.step = planned;
     } catch (error) {
       if (this.step !== planning) return;
       this.step = { kind: "asking" };
@@ -216,15 +231,26 @@ export class TransferDialog extends ModalDialog {
       : planCopy(copse, what, this.#path, typed);
   }
 
+  /** Throws if the hub would refuse the plan, whatever happens to the znodes that exist. */
+  async #tried(plan: TransferPlan): Promise<PlannedTransfer> {
+    const { copse } = this.model;
+    const refusal = await obstacleOf(copse, plan, "skip");
+    if (refusal !== null) throw refusal;
+    const mayOverwrite = plan.what !== "move" && plan.present.length > 0;
+    const obstacle = mayOverwrite ? await obstacleOf(copse, plan, "overwrite") : null;
+    return { kind: "planned", plan, obstacle };
+  }
+
   /** @param begun a run that was interrupted */
   async #run(shown: TransferPlan, begun?: TransferRun): Promise<void> {
     const stop = new AbortController();
     const step: TransferStep = { kind: "running", plan: shown, ...(begun && { run: begun }), stop };
     [this.step, this.isBusy, this.feedback] = [step, true, null];
+    addEventListener("beforeunload", askToStay);
     try {
       const plan = begun?.plan ?? (await this.#makePlan());
       if (!isSamePlan(shown, plan)) {
-        this.step = { kind: "planned", plan };
+        this.step = await this.#tried(plan);
         const text =
           "Nothing was written, because the tree has changed since the dry run. Check this new dry run.";
         this.feedback = { text, tone: "warn" };
@@ -239,21 +265,24 @@ export class TransferDialog extends ModalDialog {
       this.emit("choose", plan.top);
     } catch (error) {
       const run = step.run ?? new TransferRun(shown, this.conflict);
-      const place =
-        isCopseError(error, "NO_AUTH") || isCopseError(error, "NODE_EXISTS")
-          ? error.path
-          : undefined;
-      this.fail(
-        [sentence(error), place && `This concerns ${spelledOut(place)}.`, run.progress]
-          .filter(Boolean)
-          .join(" "),
-      );
+      this.fail(`${causeOf(error)} ${run.progress}`);
+      // After any other error, the same run would fail again.
+      const isPassing =
+        stop.signal.aborted ||
+        (isCopseError(error) && (error.retryable || error.outcome === "unknown"));
       this.step =
-        run.phase === "idle" ? { kind: "asking" } : { kind: "interrupted", plan: run.plan, run };
+        run.phase !== "idle" && isPassing
+          ? { kind: "interrupted", plan: run.plan, run }
+          : { kind: "asking" };
     } finally {
       this.isBusy = false;
+      removeEventListener("beforeunload", askToStay);
     }
   }
+}
+
+function askToStay(event: Event): void {
+  event.preventDefault();
 }
 
 function listOf(label: string, paths: readonly string[]): Markup {

@@ -1,16 +1,32 @@
 /** The dry run of an import, a copy or a move: what it would write, and why it must not. */
-import { parseImport, withParents } from "@copse/analysis/import-lines";
-import { maySetCounters, readExport, refuseForeignPasswords } from "@copse/analysis/transfer";
+import { mayBeEdited, parseImport, withParents } from "@copse/analysis/import-lines";
+import { leftBehind, lossesOf } from "@copse/analysis/left-behind";
+import {
+  maySetCounters,
+  readExport,
+  refuseForeignPasswords,
+  uncheckedPathOf,
+  writeImport,
+} from "@copse/analysis/transfer";
 import { type AclItem, type Copse, isCopseError } from "@copse/client";
+import { history } from "@copse/client/history";
 import { inBatches, patiently } from "@copse/client/internal";
 import { absolutePath, joinPath, parentOf } from "@copse/client/path";
-import { beginnings, type CarriedZnode, type SubtreeContents } from "@copse/client/subtree";
-import { decodeText } from "@copse/client/subtree-text";
+import {
+  beginnings,
+  type CarriedZnode,
+  type Conflict,
+  type SubtreeContents,
+} from "@copse/client/subtree";
+import { decodeText, formatSubtree } from "@copse/client/subtree-text";
+import { isHistoryOn } from "../changes/history-policy.ts";
+import { policyPathOf } from "../model/policies.ts";
 import { spelledOut } from "../parts/names.ts";
-import { asSentence } from "../parts/sentence.ts";
+import { asSentence, sentence } from "../parts/sentence.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
+import { schemaFor } from "../values/schema-keys.ts";
 import { exposureOf } from "./exposure.ts";
-import { leftBehind } from "./left-behind.ts";
+import { nameInFile } from "./file-names.ts";
 
 export type Transfer = "copy" | "move" | "import";
 
@@ -42,7 +58,7 @@ export async function planImport(
   const { warnings, ...text } = linesIn(file.name, new Uint8Array(await file.arrayBuffer()));
   const lasting = text.znodes.filter(({ isEphemeral }) => isEphemeral !== true);
   if (lasting.length === 0) throw "There is no znode in this file.";
-  const name = file.name.replace(/( \(\d+\))?\.(ndjson|json|txt)$/i, "");
+  const name = nameInFile(file.name);
   // A file without a top has the folder's children, and the export of a root has the root's.
   const isNamed = lasting.some(({ path }) => path === ".") && joinPath(folder, name) !== "/copse";
   const top = checkedTop(typed || (isNamed ? joinPath(folder, name) : folder));
@@ -51,7 +67,12 @@ export async function planImport(
     .filter((znode) => znode.isEphemeral)
     .map(({ path }) => absolutePath(top, path));
   const hasRoot = top === "/" && lasting.some(({ path, data }) => path === "." && data?.length);
-  const notes = [...warnings.map(asSentence), ...(hasRoot ? ["The root keeps its own data."] : [])];
+  const bare = await uncheckedPathOf(copse, top, text, schemaFor);
+  const notes = [
+    ...warnings.map(asSentence),
+    ...(hasRoot ? ["The root keeps its own data."] : []),
+    ...(bare ? [`${spelledOut(bare)} had a schema where it was exported, but has none here.`] : []),
+  ];
   const all = await withParents(copse, top, lasting);
   const znodes = all.filter(({ path }) => absolutePath(top, path) !== "/");
   return completed(copse, { what: "import", source: null, top, znodes, ephemerals, notes });
@@ -71,20 +92,78 @@ export async function planCopy(
   const { znodes, ephemerals } = await readWhole(copse, source);
   if (what === "move" && ephemerals.length > 0)
     throw `Sessions own ${countOf(ephemerals.length, "ephemeral")} here, such as ${ephemerals[0]}: the subtree can be copied, but not moved.`;
-  const { settings, hasHistory } = await leftBehind(copse, source, top, znodes);
-  const lost = new Intl.ListFormat("en").format(settings);
+  const { policy } = await history(copse, source, { scope: "tree", limit: 1, data: false });
+  const lost =
+    lossesOf(await leftBehind(copse, source, top, znodes, schemaFor), spelledOut) ||
+    (policy !== null && (await isHidden(copse, policy))
+      ? `the settings, which you may not read, of ${spelledOut(policy)}`
+      : "");
   if (what === "move" && lost !== "")
     throw `It can't be moved, because it would lose ${lost}. Copy it instead, give the copy these settings, and then delete the original.`;
   const notes = [
     ...(lost === "" ? [] : [`The copy doesn't get ${lost}.`]),
-    ...(what === "move" && hasHistory
+    ...(what === "move" && (await isHistoryOn(copse, policy))
       ? [`Earlier versions stay in the history of ${spelledOut(source)}.`]
       : []),
   ];
   const plan = await completed(copse, { what, source, top, znodes, ephemerals, notes });
-  if (what === "move" && plan.present.length > 0)
-    throw `${plan.present[0]} exists already: move to another path.`;
+  if (what === "move" && plan.present.length > 0 && !(await isHalfMoved(copse, plan)))
+    throw `${spelledOut(top)} exists already, and differs: delete it, or move to another path.`;
   return plan;
+}
+
+async function isHidden(copse: Copse, policy: string): Promise<boolean> {
+  return (await copse.exists(policyPathOf(policy)).catch(unlessDenied)) == null;
+}
+
+/** An interrupted move leaves a part of the source at the target, or the reverse. */
+async function isHalfMoved(copse: Copse, { top, znodes, present }: TransferPlan): Promise<boolean> {
+  const target = (await readWhole(copse, top)).znodes;
+  const copied = new Set(target.map(contentOf));
+  return (
+    present.length === Math.min(znodes.length, target.length) &&
+    znodes.filter((znode) => copied.has(contentOf(znode))).length === present.length
+  );
+}
+
+/** What a copy has from the moment of its creation. */
+export function contentOf({ counter: _counter, kind, ...rest }: CarriedZnode): string {
+  // A hub that is held at an older format ignores `mtime`.
+  const { mtime: _mtime, ...lasting } = kind ?? {};
+  return [...formatSubtree([{ ...rest, kind: lasting }], "")][1]!;
+}
+
+/** Lets the hub try the plan. Returns why it would refuse the plan, or null. */
+export async function obstacleOf(
+  copse: Copse,
+  { what, source, top, znodes }: TransferPlan,
+  conflict: Conflict,
+): Promise<string | null> {
+  try {
+    await writeImport(copse, top, znodes, { conflict, dryRun: true });
+  } catch (error) {
+    if (!isCopseError(error) || error.retryable) throw error;
+    return causeOf(error);
+  }
+  const doomed = what === "move" ? znodes.map(({ path }) => absolutePath(source!, path)) : [];
+  const answers = await inBatches(doomed, (path) => copse.explain(path, "delete"));
+  const kept = doomed.find((_, at) => !answers[at]!.allowed);
+  return kept === undefined ? null : `Your identity may not delete ${spelledOut(kept)}.`;
+}
+
+/** A sentence with the znode that the error concerns. */
+export function causeOf(error: unknown): string {
+  if (!isCopseError(error) || error.path === undefined) return sentence(error);
+  const path = spelledOut(error.path);
+  if (error.code === "SCHEMA") return `A value doesn't fit its schema. ${sentence(error)}`;
+  if (error.code === "NODE_EXISTS") return `${path} exists already.`;
+  if (error.code !== "NO_AUTH") return sentence(error);
+  const [, permission = "write"] = /permission to (\w+)/.exec(error.message) ?? [];
+  return `Your identity may not ${permission === "admin" ? "set the ACL or the default ACL of" : permission} ${path}.`;
+}
+
+function unlessDenied(error: unknown): undefined {
+  if (!isCopseError(error, "NO_AUTH")) throw error;
 }
 
 export async function readWhole(copse: Copse, path: string): Promise<SubtreeContents> {
@@ -140,9 +219,7 @@ async function absentAbove(copse: Copse, path: string): Promise<readonly string[
   if (path === "/") return [];
   const parent = parentOf(path);
   // A client may create znodes below a folder that it may not read.
-  const stat = await patiently(() => copse.exists(parent)).catch((error: unknown) => {
-    if (!isCopseError(error, "NO_AUTH")) throw error;
-  });
+  const stat = await patiently(() => copse.exists(parent)).catch(unlessDenied);
   return stat === null ? [...(await absentAbove(copse, parent)), parent] : [];
 }
 
@@ -176,6 +253,10 @@ function linesIn(name: string, bytes: Uint8Array): ReturnType<typeof parseImport
     // A file that a person wrote has neither head nor end. If only one is missing, it is refused.
     return parseImport(text.split(/\r\n?|\n/), true, "fail");
   } catch (error) {
-    throw asSentence(subject + (error as Error).message);
+    const { message } = error as Error;
+    const advice = mayBeEdited(message, true)
+      ? '. If you have edited it, remove its first and last line, {"copse":…} and {"end":…}. Otherwise it is damaged, so export it again'
+      : "";
+    throw asSentence(subject + message + advice);
   }
 }

@@ -19,7 +19,7 @@ import {
 import { formatSubtree } from "@copse/client/subtree-text";
 import { spelledOut } from "../parts/names.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
-import type { TransferPlan } from "./transfer-plan.ts";
+import { contentOf, type TransferPlan } from "./transfer-plan.ts";
 
 /** Every hub accepts this many guards. */
 const [deletedAtOnce, guardsMax] = [5_000, 16];
@@ -27,7 +27,7 @@ const raceCodes = ["BAD_VERSION", "NOT_EMPTY", "NO_NODE", "GUARD_FAILED"] as con
 const noContents = { znodes: [], ephemerals: [] };
 const changedMeanwhile =
   "The source was changed after it was copied, so its remaining znodes were not deleted.";
-const startAgain = "so nothing more was written. Close this dialog, and start with a new dry run.";
+const startAgain = "so nothing more was written. Start with a new dry run.";
 
 export class TransferRun {
   readonly plan: TransferPlan;
@@ -42,7 +42,8 @@ export class TransferRun {
 
   constructor(plan: TransferPlan, conflict: Conflict) {
     this.plan = plan;
-    this.#conflict = conflict;
+    // The znodes that a move finds are those of an interrupted move.
+    this.#conflict = plan.what === "move" && plan.present.length > 0 ? "skip" : conflict;
   }
 
   /** How far it got, for a message. */
@@ -56,7 +57,7 @@ export class TransferRun {
 
   /** Returns the outcome in words. */
   async run(copse: Copse, signal: AbortSignal, onProgress: () => void): Promise<string> {
-    const { what, top, znodes } = this.plan;
+    const { what, source, top, znodes } = this.plan;
     // After an outage, this member may be behind.
     if (this.phase !== "idle") await patiently(() => copse.sync(), signal);
     if (this.phase === "writing") await this.#checkProgress(copse);
@@ -78,7 +79,8 @@ export class TransferRun {
     }
     if (what === "move") await this.#deleteSource(copse, signal);
     const left = this.#skipped;
-    return `${countOf(znodes.length - left, "znode")} written${left > 0 ? `, ${numberOf(left)} left as they were` : ""}.`;
+    const written = `${countOf(znodes.length - left, "znode")} written${left > 0 ? `, ${numberOf(left)} left as they were` : ""}.`;
+    return what === "move" ? `${written} ${spelledOut(source!)} is deleted.` : written;
   }
 
   /** Throws if another client has interfered. Adds a batch whose reply was lost to `done`. */
@@ -112,11 +114,15 @@ export class TransferRun {
 
   /** Children first. */
   async #deleteSource(copse: Copse, signal: AbortSignal): Promise<void> {
-    const { top, znodes } = this.plan;
     const source = this.plan.source!;
-    if (textOf((await readExport(copse, top)).znodes) !== textOf(znodes))
-      throw "The copy differs from the source, so the source was not deleted.";
+    const copy = await readExport(copse, this.plan.top).catch(orMissing(noContents));
     const left = await readExport(copse, source).catch(orMissing(noContents));
+    // A TTL may have run out, in both places.
+    const living = new Set([...copy.znodes, ...left.znodes].map(({ path }) => path));
+    const znodes = this.plan.znodes.filter(({ path, kind }) => !kind?.ttl || living.has(path));
+    const counters = new Map(copy.znodes.map((one) => [contentOf(one), one.counter ?? 0]));
+    if (!znodes.every((one) => (counters.get(contentOf(one)) ?? -1) >= (one.counter ?? 0)))
+      throw "The copy differs from the source, so the source was not deleted.";
     const stateOf = ({ path, read, counter }: CarriedZnode): string => `${read} ${counter} ${path}`;
     const copied = new Set(znodes.map(stateOf));
     const isWhole = left.znodes.length === znodes.length || this.phase === "deleting";
@@ -130,15 +136,20 @@ export class TransferRun {
       const [czxid, version] = read!.split(" ").map(Number) as [number, number];
       return { path: absolutePath(source, path), czxid, version };
     });
-    for (let at = 0; at < doomed.length; at += deletedAtOnce) {
+    for (let [at, count] = [0, deletedAtOnce]; at < doomed.length;) {
       signal.throwIfAborted();
       this.phase = "deleting";
-      const batch = doomed.slice(at, at + deletedAtOnce);
+      const batch = doomed.slice(at, at + count);
       const ops = batch.map(({ path, version }) => ({ op: "delete", path, version }) as const);
       const guard = batch.slice(-guardsMax).map(({ path, czxid }) => ({ path, czxid }));
-      await patiently(() => copse.multi(ops, { guard })).catch((error: unknown) => {
-        throw raceCodes.some((code) => isCopseError(error, code)) ? changedMeanwhile : error;
-      });
+      try {
+        await patiently(() => copse.multi(ops, { guard }));
+        at += count;
+      } catch (error) {
+        // An identity may have a lower limit for a txn.
+        if (isCopseError(error, "TOO_LARGE") && count > 1) count >>= 1;
+        else throw raceCodes.some((code) => isCopseError(error, code)) ? changedMeanwhile : error;
+      }
     }
   }
 }
