@@ -2,6 +2,7 @@
 // @module-tag ci
 
 import { lock } from "@copse/recipes/lock";
+import { countJobs, workQueue } from "@copse/recipes/work-queue";
 import type { Page } from "playwright";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { openPage } from "../support/chromium.ts";
@@ -33,18 +34,18 @@ async function fill(path: string, length: number, prefix = "t-"): Promise<void> 
   );
 }
 
-async function askOwn(path: string): Promise<void> {
+async function askOwn(path: string, answer = "This deletes"): Promise<void> {
   await visit(page, path);
   await page.getByText("More", { exact: true }).click();
   await press("Delete");
-  await see("This deletes");
+  await see(answer);
 }
 
-async function askAll(folder: string): Promise<void> {
+async function askAll(folder: string, answer = "This deletes"): Promise<void> {
   await visit(page, folder);
   await page.getByLabel("Select this page").click();
   await press("Delete selected …");
-  await see("This deletes");
+  await see(answer);
 }
 
 async function confirm(path: string): Promise<void> {
@@ -177,14 +178,41 @@ it("deletes a value that keeps changing, and a held lock, from their own pages",
   await see("Deleted /config/turns and 2 znodes");
 });
 
-it("tells an editor that a selection is over the hub's limit for a txn", {
-  tags: "full",
-}, async () => {
+it("tells an editor beforehand that a deletion is over the limit", { tags: "full" }, async () => {
   await fill("/config/over/a", 5_000);
-  await askAll("/config/over");
-  await confirm("/config/over");
-  await see("Nothing was deleted, because the hub allows you fewer changes");
+  const refusal = "may change at most 5000 znodes in one txn";
+  for (const ask of [
+    () => askAll("/config/over", refusal),
+    () => askOwn("/config/over/a", refusal),
+  ]) {
+    await ask();
+    expect(await button(page, "Delete").isDisabled()).toBe(true);
+    await press("Cancel");
+  }
+  await team.admin.delete("/config/over/a/t-0");
+  await askOwn("/config/over/a");
+  await confirm("/config/over/a");
+  await see("Deleted /config/over/a and 4,999 znodes");
+});
+
+it("says beforehand that a hidden descendant can't be deleted", async () => {
+  await fill("/config/locked/in", 1);
+  await team.admin.setAcl("/config/locked/in", [
+    { scheme: "claim", id: "acme:role=admin", perms: ["read", "delete", "admin"] },
+  ]);
+  await askOwn("/config/locked", "You may not delete all of /config/locked/in.");
+  await inspect(page, "refused-deletion");
   await press("Cancel");
+});
+
+it("restores a queue with its delayed job", async () => {
+  await workQueue(team.admin, "/config/mail").put("tomorrow", { delayMs: 86_400_000 });
+  await askOwn("/config/mail");
+  await see(promise);
+  await press("Delete");
+  await toast().getByRole("button", { name: "Undo" }).click();
+  await see("Undone:");
+  expect(await countJobs(team.admin, "/config/mail")).toMatchObject({ waiting: 0, delayed: 1 });
 });
 
 it("counts a subtree again that is too large to list", { tags: "full" }, async () => {

@@ -87,21 +87,22 @@ export class DeleteDialog extends ModalDialog {
       <label>Why<input name="why" maxlength="1000" autocomplete="off"
         placeholder="A note for your team" ?readonly=${isBusy} @input=${onInput} /></label>
       ${
-        plan && (plan.count === null || plan.count > untypedMax)
+        plan?.obstacle === null && (plan.count === null || plan.count > untypedMax)
           ? html`<label><span>Type <code>${path}</code> to go on</span><input name="confirm"
             autocomplete="off" autocapitalize="off" spellcheck="false" /></label>`
           : nothing
       }
       ${isBusy ? notice("note", "Deleting … This can't be cancelled.") : this.feedbackNotice}
       <div class="row">${this.cancelButton()}
-        <button class="danger" ?disabled=${isBusy || this.isOff || !plan || plan.count === 0}
+        <button class="danger" ?disabled=${isBusy || this.isOff || plan?.obstacle !== null || plan.count === 0}
           @click=${onlyFirstClick}>Delete</button>
       </div>
     </form>`;
   }
 
   #planned(plan: DeletionPlan, path: string): TemplateResult {
-    const { own, znodes, count, refused, outlook } = plan;
+    const { own, znodes, count, refused, outlook, obstacle } = plan;
+    if (obstacle !== null) return notice("warn", obstacle);
     const list = (label: string, paths: readonly string[]): Markup =>
       paths.length === 0
         ? nothing
@@ -128,7 +129,7 @@ export class DeleteDialog extends ModalDialog {
     const [{ copse }, { plan, why }, asked] = [this.model, this, this.asked!];
     const { path, selection } = asked;
     const typed = new FormData(event.target as HTMLFormElement).get("confirm");
-    if (!plan || plan.count === 0) return;
+    if (plan?.obstacle !== null || plan.count === 0) return;
     if (typed !== null && typed !== path) return this.fail("This is not the path.");
     let outcome: ActionOutcome | undefined;
     await this.perform(async () => {
