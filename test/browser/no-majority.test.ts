@@ -32,7 +32,14 @@ it("the page of a member without a quorum shows its data, and can write again wh
   const { page: typing } = await openPage(browser, address.replace("config", "flags"));
   await typing.getByText("New flag").click();
   await typing.getByLabel("Name of the new flag").fill("half typed");
+  await copse.create("/q/failed/job-0000000000", "mail", { parents: true });
+  const { page: jobs } = await openPage(browser, address.replace("n/config", "locks"));
+  await jobs.getByRole("button", { name: "Jobs", exact: true }).click();
+  const retryAll = await jobs.getByRole("button", { name: "Retry all" }).elementHandle();
   for (const { process } of others) await process.kill9();
+  // The page may already have noticed the loss, and disabled the button.
+  await retryAll!.dispatchEvent("click");
+  await jobs.getByText("Retrying … Waiting for the hub.").waitFor();
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
     await page.getByRole("alert").getByText("Members 2 and 3 are down.").waitFor();
@@ -50,5 +57,6 @@ it("the page of a member without a quorum shows its data, and can write again wh
   await open.getByText("Saved as version 1.").waitFor();
   await typing.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
   expect(await typing.getByLabel("Name of the new flag").inputValue()).toBe("half typed");
+  await jobs.getByText(/back in the queue/).waitFor();
   await copse.close();
 });

@@ -104,6 +104,9 @@ it("shows all work, and the problems on the first page", async () => {
   await expect.poll(() => locks.count()).toBe(100);
   await page.getByRole("button", { name: "Next" }).click();
   await expect.poll(() => locks.count()).toBe(50);
+  expect(await page.getByText("Nobody waits").count()).toBe(0);
+  await page.getByLabel("Lock path begins with").fill("/none");
+  await page.getByText("No lock or election has such a path.").waitFor();
   await page.getByRole("link", { name: "Sessions" }).click();
   await page.getByLabel("Filter this page").fill("SHOP-2");
   await expect.poll(() => page.locator("tbody button").allTextContents()).toEqual(["shop-2"]);
@@ -218,8 +221,9 @@ it("breaks a lock, frees a job and puts a failed one back on a phone", async () 
   };
   const label = (cell: Element) => getComputedStyle(cell, "::before").content;
   expect(await page.locator("td.queued").first().evaluate(label)).toBe('"in queue for "');
-  for (const name of [/^Break lock/, /^Take the lock/, /^Free job/, /^Take the job/, /^Retry job-/])
-    await press(name);
+  for (const name of [/^Break lock/, /^Take the lock/, /^Free job/]) await press(name);
+  expect(await page.getByLabel("Why").getAttribute("placeholder")).toMatch(/^freed the job of/);
+  for (const name of [/^Take the job/, /^Retry job-/]) await press(name);
   await Promise.all([
     aborted(held.signal),
     aborted(running.signal),

@@ -1,12 +1,13 @@
 /**
  * The jobs of a work queue that are in one state. Only the data of the visible jobs is read.
  *
- * Invariant: an action lists its jobs first, so a job that fails again is not retried twice.
+ * Invariant: an action lists its jobs first. So a job that fails again is not retried twice, and a
+ * confirmation discards only the jobs that it has counted.
  */
 
 import { isCopseError } from "@copse/client";
-import { inBatches } from "@copse/client/internal";
 import { errorPatternOf } from "@copse/protocol/layouts";
+import { forEachJob } from "@copse/recipes/internal";
 import { discardJob, retryJob } from "@copse/recipes/work-queue";
 import { css, html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
@@ -14,8 +15,10 @@ import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { type QueueRow, queueAt } from "../model/queues.ts";
 import { sessionLink, withoutGroup, znodeLink } from "../parts/names.ts";
+import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
+import { sentence } from "../parts/sentence.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
 import { ageOf, bytesOf, countOf, hubTime, numberOf, spanOf } from "../parts/wording.ts";
 import "./queue-view.ts";
@@ -24,6 +27,8 @@ export const jobStates = ["failed", "running", "waiting", "retrying", "delayed"]
 
 const rowsMax = 10;
 const groupsMax = 5;
+/** The failed jobs that are grouped, and the groups that are read from each page of them. */
+const [groupedMax, pageGroupsMax] = [1_000, 50];
 const dataBytesMax = 4_096;
 const cellUnitsMax = 200;
 const pauseMs = 2_000;
@@ -42,6 +47,11 @@ interface JobRow {
   readonly behind?: number;
 }
 
+interface ErrorGroup {
+  readonly error: string;
+  readonly count: number;
+}
+
 interface JobPage {
   readonly jobs: readonly JobRow[];
   readonly next: number | undefined;
@@ -49,16 +59,17 @@ interface JobPage {
 }
 
 export class JobsView extends PageElement {
-  static override properties = reactive("path", "state", "asked", "isBusy");
+  static override properties = reactive("path", "state", "asked", "doing");
   static override styles = [tableStyles, stackedRows, css`:host { display: contents; }`];
 
   declare path: string;
   declare state: (typeof jobStates)[number];
-  /** The label of the button that waits for a confirmation. */
-  asked: string | null = null;
-  isBusy = false;
+  /** The label of the button that waits for a confirmation, and the jobs that it would discard. */
+  asked: { readonly what: string; readonly jobs: readonly JobRow[] } | null = null;
+  /** The action that is under way, in words. */
+  doing: string | null = null;
   #data: ReadonlyMap<string, string | null> = new Map();
-  #groups: readonly { readonly error: string; readonly count: number }[] = [];
+  #groups: readonly ErrorGroup[] = [];
   #leases: QueueRow | null = null;
   readonly #pager: Pager<number> = new Pager(() => {
     // The confirmation was for other jobs.
@@ -104,12 +115,29 @@ export class JobsView extends PageElement {
         ? []
         : await copse.read(short.map((job) => ({ op: "get", path: this.#pathOf(job) }) as const));
     if (state === "running") this.#leases = await queueAt(copse, `${path}/leases`);
-    const grouped = { op: "jobs", path, state, errors: groupsMax, similar: true } as const;
-    if (state === "failed") this.#groups = (await copse.calls.read(grouped, {})).errors ?? [];
+    if (state === "failed") this.#groups = await this.#errorGroups();
     this.#data = new Map(
       read.map((znode, at) => [short[at]!.name, znode instanceof Error ? null : znode.data]),
     );
     return page;
+  }
+
+  /** The hub groups one page at a time, and long errors make a page short. */
+  async #errorGroups(): Promise<readonly ErrorGroup[]> {
+    const groups = new Map<string, ErrorGroup>();
+    const terms = { path: this.path, state: "failed", errors: pageGroupsMax, similar: true };
+    for (let offset = 0; offset < groupedMax;) {
+      const request = { op: "jobs", ...terms, offset, limit: groupedMax - offset } as const;
+      const { errors = [], next = groupedMax } = await this.model.copse.calls.read(request, {});
+      for (const { error, count } of errors) {
+        const pattern = errorPatternOf(error);
+        const known = groups.get(pattern) ?? { error, count: 0 };
+        const name = known.error === error ? error : pattern;
+        groups.set(pattern, { error: name, count: known.count + count });
+      }
+      offset = next;
+    }
+    return [...groups.values()].sort((one, other) => other.count - one.count).slice(0, groupsMax);
   }
 
   #pathOf({ name }: JobRow): string {
@@ -117,7 +145,11 @@ export class JobsView extends PageElement {
   }
 
   override render(): Markup {
-    return html`${this.feedbackNotice}${this.#poll.show("Shown as soon as a member responds.", (page) => this.#section(page))}`;
+    const { doing, feedback } = this;
+    const outage = this.isOff ? " Waiting for the hub." : "";
+    const news = doing === null ? this.feedbackNotice : notice("note", `${doing} …${outage}`);
+    // Without a majority, a read-only page would replace this one, and take the outcome with it.
+    return html`${doing !== null || feedback?.tone === "bad" ? html`<div data-open>${news}</div>` : news}${this.#poll.show("Shown as soon as a member responds.", (page) => this.#section(page))}`;
   }
 
   #section({ jobs, next, total }: JobPage): Markup {
@@ -141,7 +173,7 @@ export class JobsView extends PageElement {
     );
     return html`<div class="row apart"><h3>${title} · ${numberOf(total)}</h3>
         <div class="row">${this.#pager.field(`Filter ${state} jobs`)}${this.#buttons(filter ? " matching" : " all", ` ${state} jobs`, () => all(filter))}</div></div>
-      ${groups.length === 0 ? nothing : table(`Errors in ${this.path}`, ["Most frequent errors", total > 1_000 ? "Of the first 1,000" : "Count", ""], groupRows)}
+      ${groups.length === 0 ? nothing : table(`Errors in ${this.path}`, ["Most frequent errors", total > groupedMax ? "Of the first 1,000" : "Count", ""], groupRows)}
       ${
         jobs.length === 0
           ? html`<p class="empty">No jobs to show.</p>`
@@ -191,12 +223,15 @@ export class JobsView extends PageElement {
     if (this.state === "running") return nothing;
     const what = words + unseen;
     const button = (verb: string, act: () => unknown, style = ""): Markup =>
-      html`<button class=${style} aria-label=${verb + what} ?disabled=${this.isOff || this.isBusy}
+      html`<button class=${style} aria-label=${verb + what} ?disabled=${this.isOff || this.doing !== null}
         @click=${({ detail }: MouseEvent) => detail < 2 && act()}>${verb + words}</button>`;
-    const isAsked = this.asked === what;
-    return html`${this.state === "failed" && !isAsked ? button("Retry", () => this.#act(list, true)) : nothing}
-      ${isAsked ? button("Really discard", () => this.#act(list, false), "danger") : button("Discard", () => (this.asked = what))}
-      ${isAsked ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
+    const { asked } = this;
+    const jobs = asked?.what === what ? asked.jobs : null;
+    const ask = (): unknown =>
+      this.attempt(async () => (this.asked = { what, jobs: await list() }));
+    return html`${jobs ? html`<span role="status">Discard ${countOf(jobs.length, "job")}?</span>` : this.state === "failed" ? button("Retry", () => this.#act(list, true)) : nothing}
+      ${jobs ? button("Really discard", () => this.#act(async () => jobs, false), "danger") : button("Discard", ask)}
+      ${jobs ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
   }
 
   /** A worker that takes the job raises its version, and keeps it. */
@@ -216,23 +251,28 @@ export class JobsView extends PageElement {
       state,
       model: { copse },
     } = this;
-    let done = 0;
+    let count = 0;
     const handle = async (job: JobRow): Promise<void> => {
-      try {
-        if (state === "failed") await (isRetry ? retryJob : discardJob)(copse, path, job.name);
-        else await this.#delete(job);
-        done++;
-      } catch (error) {
-        if (!isCopseError(error, "NO_NODE") && !isCopseError(error, "BAD_VERSION")) throw error;
-      }
+      if (state === "failed") await (isRetry ? retryJob : discardJob)(copse, path, job.name);
+      else await this.#delete(job);
+      count++;
     };
-    [this.asked, this.isBusy] = [null, true];
+    const outcome = (): string =>
+      `${countOf(count, "job")} ${count === 1 ? "is" : "are"} ${isRetry ? "back in the queue" : "discarded"}.`;
+    [this.asked, this.doing] = [null, isRetry ? "Retrying" : "Discarding"];
     await this.attempt(async () => {
-      const jobs = await list();
-      await inBatches(jobs, handle);
-      return `${countOf(done, "job")} ${done === 1 ? "is" : "are"} ${isRetry ? "back in the queue" : "discarded"}.`;
+      const { refusals } = await list()
+        .then((jobs) => forEachJob(jobs, handle))
+        .catch((error: unknown) => {
+          throw `${sentence(error)} Until then: ${outcome()}`;
+        });
+      const [first] = refusals;
+      if (first === undefined) return outcome();
+      const cause =
+        first.code === "NODE_EXISTS" ? "A job with its key is in the queue." : sentence(first);
+      throw `${outcome()} The hub has refused ${countOf(refusals.length, "job")}. ${cause}`;
     });
-    this.isBusy = false;
+    this.doing = null;
     this.#poll.hurry();
   }
 }

@@ -36,6 +36,8 @@ interface LockPage extends QueueRows {
   readonly described: ReadonlyMap<string, string>;
   readonly work: WorkRows;
   readonly next: string | undefined;
+  /** The first page has the longest waits, and the following pages have all queues by path. */
+  readonly isFirst: boolean;
 }
 
 export class LocksView extends PageElement {
@@ -59,18 +61,17 @@ export class LocksView extends PageElement {
     const { copse } = this.model;
     const { filter } = this.#pager;
     const load = async (start?: string): Promise<QueueRows & { readonly isFirst: boolean }> => {
-      // The first page has the longest waits, and the following pages have all queues by path.
       const isFirst = filter === "" && start === undefined;
       const rows = isFirst
         ? findQueues(copse)
         : pageOfQueues(copse, filter.replace(/^\/?/, "/"), start);
       return { ...(await rows), isFirst };
     };
-    const [{ isFirst, ...found }, work] = await Promise.all([
+    const [found, work] = await Promise.all([
       this.#pager.read(load, ({ queues }) => queues.length === 0),
       findWork(copse),
     ]);
-    const next = !found.more ? undefined : isFirst ? "" : found.queues.at(-1)?.path;
+    const next = !found.more ? undefined : found.isFirst ? "" : found.queues.at(-1)?.path;
     return { ...found, next, work, described: await describedHolders(copse, found.queues) };
   });
 
@@ -80,10 +81,11 @@ export class LocksView extends PageElement {
     this.addEventListener("breaking", (event) => void this.#onBreak(event as CustomEvent));
   }
 
-  async #onBreak({ detail }: CustomEvent<Promise<string | null> | null>): Promise<void> {
+  async #onBreak({ detail }: CustomEvent<Promise<string>>): Promise<void> {
     this.find(".view")!.focus({ preventScroll: true });
-    const text = await detail;
-    this.feedback = text === null ? null : { text, tone: "good" };
+    await this.attempt(() => detail);
+    await this.updateComplete;
+    this.find(".notice")?.scrollIntoView({ block: "nearest" });
   }
 
   override willUpdate(changed: PropertyValues): void {
@@ -97,7 +99,7 @@ export class LocksView extends PageElement {
   }
 
   #sections(shown: LockPage): TemplateResult {
-    const { queues, total, next, work } = shown;
+    const { queues, total, next, work, isFirst } = shown;
     const { workQueues, schedules, owners } = work;
     const locks = queues.filter(({ isElection }) => !isElection);
     // The workers of a cron job are the candidates of an election.
@@ -121,7 +123,8 @@ export class LocksView extends PageElement {
     }
       ${cards("Work queues", workQueues, workCard)}
       ${hasFilter || locks.length > 0 ? html`<div class="row apart"><h3>Locks</h3>${hasFilter ? this.#pager.field("Lock path begins with") : nothing}</div>` : nothing}
-      ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
+      ${isFirst && locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
+      ${!isFirst && queues.length === 0 ? html`<p class="empty">No lock or election has such a path.</p>` : nothing}
       ${locks.length === 0 ? nothing : this.#table("Locks", ["Lock", "Held by", "Waiting", "Longest wait"], locks, shown)}
       ${elections.length === 0 ? nothing : html`<h3>Elections</h3>${this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}`}
       ${this.#pager.buttons(next)}

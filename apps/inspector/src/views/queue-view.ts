@@ -110,14 +110,13 @@ export class QueueView extends PageElement {
   override render(): TemplateResult {
     const { path, size, places, isElection } = this.queue;
     const names = places.map(({ name }) => name);
-    return html`${this.feedbackNotice}
-      ${table(
-        `Queue at ${path}`,
-        ["Place", "State", "Client", "Token #", "In queue for #", ""],
-        repeat(places.slice(0, placesShown), keyOf, (place, at) => {
-          const standing = this.queue.holders === 0 ? "waits" : standingOf(names, at);
-          const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
-          return html`<tr class=${standing === "waits" ? "" : "holds"}>
+    return html`${table(
+      `Queue at ${path}`,
+      ["Place", "State", "Client", "Token #", "In queue for #", ""],
+      repeat(places.slice(0, placesShown), keyOf, (place, at) => {
+        const standing = this.queue.holders === 0 ? "waits" : standingOf(names, at);
+        const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
+        return html`<tr class=${standing === "waits" ? "" : "holds"}>
                 <td>${znodeLink(joinPath(path, place.name), withoutGroup(place.name))}</td>
                 <td>${standing}</td>
                 <td class="client" title=${place.session}>${clientOf(place)}${data === "" || data === clientOf(place) ? nothing : html`<small>${data}</small>`}</td>
@@ -126,8 +125,8 @@ export class QueueView extends PageElement {
                 <td class="action">${standing === "waits" || isElection ? nothing : this.#breaker(place)}</td>
               </tr>
               ${this.breaking === keyOf(place) ? html`<tr><td colspan="6">${this.#confirmation(place)}</td></tr>` : nothing}`;
-        }),
-      )}
+      }),
+    )}
       ${size > placesShown ? html`<p class="empty">and ${numberOf(size - placesShown)} more, in this order</p>` : nothing}`;
   }
 
@@ -140,7 +139,7 @@ export class QueueView extends PageElement {
     const thing = isJob(place) ? "job" : "lock";
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
-      void this.#break(place);
+      this.#break(place);
     };
     return html`<form class="confirm" data-draft @submit=${submit}>
       ${notice("warn", `${clientOf(place)} may still be working. It is notified, but the next holder can start before it has stopped.`)}
@@ -160,7 +159,7 @@ export class QueueView extends PageElement {
   }
 
   /** The guard fails if another client holds the lock. */
-  async #break(place: QueuePlace): Promise<void> {
+  #break(place: QueuePlace): void {
     const at = joinPath(this.queue.path, place.name);
     const typed = this.renderRoot.querySelector("input")!.value.trim();
     const why = (typed || defaultWhyOf(place)).replace(/\p{Cc}/gu, " ");
@@ -169,9 +168,7 @@ export class QueueView extends PageElement {
       .delete(at, { guard: { path: at, czxid: place.czxid }, why })
       .then(() => `${clientOf(place)} has lost ${at}, and is notified.`);
     // This element goes with the last place, so the view around it takes the focus and the news.
-    const isLast = this.queue.size === 1;
-    this.emit("breaking", isLast ? broken.catch(() => null) : null);
-    await this.attempt(() => broken.then((text) => (isLast ? null : text)));
+    this.emit("breaking", broken);
   }
 }
 
@@ -180,7 +177,7 @@ function isJob({ name }: QueuePlace): boolean {
 }
 
 function defaultWhyOf(place: QueuePlace): string {
-  return `broke the lock of ${clientOf(place)}`;
+  return `${isJob(place) ? "freed the job" : "broke the lock"} of ${clientOf(place)}`;
 }
 
 /** A lock's next holder may have the same name, and must not inherit a confirmation. */

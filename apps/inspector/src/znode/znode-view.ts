@@ -392,10 +392,9 @@ export class ZnodeView extends PageElement {
     await this.#focusToast();
   }
 
-  async #onBreak({ detail }: CustomEvent<Promise<string | null> | null>): Promise<void> {
+  async #onBreak({ detail }: CustomEvent<Promise<string>>): Promise<void> {
     this.focus();
-    const text = await detail;
-    if (text !== null) this.feedback = { text, tone: "good" };
+    await this.attempt(() => detail);
   }
 
   /** The button that had the focus is gone. */
