@@ -27,7 +27,7 @@ export interface LeftBehind {
 }
 
 /** By the paths that they concern. */
-type Settings = ReadonlyMap<string, JsonFields>;
+type SettingsByPath = ReadonlyMap<string, JsonFields>;
 
 /** @param top null for an export, which lacks only the history settings inside its subtree */
 export async function leftBehind(
@@ -37,7 +37,7 @@ export async function leftBehind(
   znodes: readonly CarriedZnode[],
   schemaFor: SchemaLookup,
 ): Promise<LeftBehind> {
-  const none: Settings = new Map();
+  const none: SettingsByPath = new Map();
   const [policies, quotas, newPolicies, newQuotas] = await Promise.all([
     settingsAround(copse, policyRoot, source),
     settingsAround(copse, quotaRoot, source),
@@ -97,13 +97,13 @@ function namedBy([at, { schema }]: readonly [string, JsonFields], source: string
   return [at, ...paths];
 }
 
-function schemaAt(policies: Settings, path: string, schemaFor: SchemaLookup): unknown {
+function schemaAt(policies: SettingsByPath, path: string, schemaFor: SchemaLookup): unknown {
   const top = wayOf(path).find((at) => isFields(policies.get(at)?.["schema"]));
   return top && schemaFor(policies.get(top)!["schema"] as Parameters<SchemaLookup>[0], top, path);
 }
 
 /** Null if no history is kept. */
-function limitsAt(policies: Settings, path: string): JsonFields | null {
+function limitsAt(policies: SettingsByPath, path: string): JsonFields | null {
   const top = wayOf(path).find((at) => policies.has(at));
   if (top === undefined) return null;
   const { versions, bytes } = { ...defaultLimits, ...policies.get(top) };
@@ -111,7 +111,7 @@ function limitsAt(policies: Settings, path: string): JsonFields | null {
 }
 
 /** The settings above, at and below a path that this client may read. */
-async function settingsAround(copse: Copse, root: string, path: string): Promise<Settings> {
+async function settingsAround(copse: Copse, root: string, path: string): Promise<SettingsByPath> {
   const znodeOf = (at: string): string => (at === "/" ? root : root + at);
   const above = await inBatches(wayOf(path).slice(1), (at) =>
     copse.get(znodeOf(at)).then(({ data }) => [{ path: znodeOf(at), data }], orUnseen),
