@@ -1,6 +1,7 @@
 // @module-tag ci
 
 import { connect } from "@copse/client";
+import { workQueue } from "@copse/recipes/work-queue";
 import type { Browser } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";
@@ -32,14 +33,16 @@ it("the page of a member without a quorum shows its data, and can write again wh
   const { page: typing } = await openPage(browser, address.replace("config", "flags"));
   await typing.getByText("New flag").click();
   await typing.getByLabel("Name of the new flag").fill("half typed");
+  await workQueue(copse, "/q").put("first");
   await copse.create("/q/failed/job-0000000000", "mail", { parents: true });
   const { page: jobs } = await openPage(browser, address.replace("n/config", "locks"));
   await jobs.getByRole("button", { name: "Jobs", exact: true }).click();
   const retryAll = await jobs.getByRole("button", { name: "Retry all" }).elementHandle();
   for (const { process } of others) await process.kill9();
   // The page may already have noticed the loss, and disabled the button.
-  await retryAll!.dispatchEvent("click");
-  await jobs.getByText("Retrying … Waiting for the hub.").waitFor();
+  await retryAll!.evaluate((button) =>
+    Object.assign(button as HTMLElement, { disabled: false }).click(),
+  );
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
     await page.getByRole("alert").getByText("Members 2 and 3 are down.").waitFor();
@@ -49,7 +52,8 @@ it("the page of a member without a quorum shows its data, and can write again wh
   await late.getByRole("button", { name: "Edit" }).waitFor({ state: "detached" });
   await open.getByRole("textbox", { name: "Data" }).fill("a draft, continued");
   expect(await open.getByRole("button", { name: "Save", exact: true }).isDisabled()).toBe(true);
-  await typing.getByText("No majority").waitFor();
+  for (const page of [typing, jobs]) await page.getByText("No majority").waitFor();
+  await jobs.getByText(/Retrying …|back in the queue/).waitFor();
   for (const member of others) await ensemble.restart(member);
   await late.getByRole("button", { name: "Edit" }).waitFor();
   await open.getByRole("textbox", { name: "Data" }).getByText("a draft, continued").waitFor();

@@ -1,10 +1,10 @@
 /** The data of every release opens whole, and what scripts use of the previous release is kept. */
 import { extname } from "node:path";
 import { connect, hostPorts, textNode } from "@copse/client";
-import { undo } from "@copse/client/history";
+import { history, undo } from "@copse/client/history";
 import { sealed } from "@copse/client/sealed";
 import { type Run, schedule } from "@copse/recipes/cron";
-import { workQueue } from "@copse/recipes/work-queue";
+import { countJobs, workQueue } from "@copse/recipes/work-queue";
 import { afterAll, expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { listedReleases, previousCommit } from "../support/older-build.ts";
@@ -121,6 +121,11 @@ async function expectWhole(samples: StoredSamples & { files: Record<string, stri
     const taken = [await jobs.take(), await jobs.take(), await jobs.take()];
     expect(taken.map(({ group }) => group ?? null)).toEqual([null, "g", null]);
     expect(taken[2]!.data).toBe("free");
+  }
+  for (const top of features.includes("times") ? ["/snapshot", "/log"] : []) {
+    const [deletion] = (await history(ann, `${top}/later`)).changes;
+    await undo(ann, deletion!.zxid);
+    expect(await countJobs(ann, `${top}/later`)).toMatchObject({ waiting: 0, delayed: 1 });
   }
   await Promise.all([ann.close(), stranger.close()]);
   await hub.destroy();
