@@ -60,7 +60,20 @@ interface JobPage {
 
 export class JobsView extends PageElement {
   static override properties = reactive("path", "state", "asked", "doing");
-  static override styles = [tableStyles, stackedRows, css`:host { display: contents; }`];
+  static override styles = [
+    tableStyles,
+    stackedRows,
+    css`
+      :host {
+        display: contents;
+      }
+      @media (max-width: 44rem) {
+        .action [role="status"] {
+          display: block;
+        }
+      }
+    `,
+  ];
 
   declare path: string;
   declare state: (typeof jobStates)[number];
