@@ -20,6 +20,7 @@ import { type Markup, reactive } from "../parts/page-element.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 import { type DeletionPlan, deletePlanned, planDeletion } from "./deletion.ts";
 import { ModalDialog } from "./modal.ts";
+import { delaysIn } from "./undo-outlook.ts";
 
 /** A deletion of more znodes needs the typed path, because its list can't be read at a glance. */
 const untypedMax = 10;
@@ -86,21 +87,22 @@ export class DeleteDialog extends ModalDialog {
       <label>Why<input name="why" maxlength="1000" autocomplete="off"
         placeholder="A note for your team" ?readonly=${isBusy} @input=${onInput} /></label>
       ${
-        plan && (plan.count === null || plan.count > untypedMax)
+        plan?.obstacle === null && (plan.count === null || plan.count > untypedMax)
           ? html`<label><span>Type <code>${path}</code> to go on</span><input name="confirm"
             autocomplete="off" autocapitalize="off" spellcheck="false" /></label>`
           : nothing
       }
       ${isBusy ? notice("note", "Deleting … This can't be cancelled.") : this.feedbackNotice}
       <div class="row">${this.cancelButton()}
-        <button class="danger" ?disabled=${isBusy || this.isOff || !plan || plan.count === 0}
+        <button class="danger" ?disabled=${isBusy || this.isOff || plan?.obstacle !== null || plan.count === 0}
           @click=${onlyFirstClick}>Delete</button>
       </div>
     </form>`;
   }
 
   #planned(plan: DeletionPlan, path: string): TemplateResult {
-    const { own, znodes, count, refused, outlook } = plan;
+    const { own, znodes, count, refused, outlook, obstacle } = plan;
+    if (obstacle !== null) return notice("warn", obstacle);
     const list = (label: string, paths: readonly string[]): Markup =>
       paths.length === 0
         ? nothing
@@ -127,7 +129,7 @@ export class DeleteDialog extends ModalDialog {
     const [{ copse }, { plan, why }, asked] = [this.model, this, this.asked!];
     const { path, selection } = asked;
     const typed = new FormData(event.target as HTMLFormElement).get("confirm");
-    if (!plan || plan.count === 0) return;
+    if (plan?.obstacle !== null || plan.count === 0) return;
     if (typed !== null && typed !== path) return this.fail("This is not the path.");
     let outcome: ActionOutcome | undefined;
     await this.perform(async () => {
@@ -144,7 +146,7 @@ export class DeleteDialog extends ModalDialog {
       // Below a history of the root, the hub would also undo the part that it has.
       const ephemerals = plan.znodes.filter(({ stat }) => stat.ephemeralOwner !== null);
       const isUndoable = await patiently(() => tryUndoTxn(copse, zxid)).then(
-        (restored) => restored >= count - ephemerals.length,
+        (restored) => restored >= count - ephemerals.length - delaysIn(plan.znodes),
         () => false,
       );
       const below = count === 1 ? "" : ` and ${countOf(count - 1, "znode")} below it`;
