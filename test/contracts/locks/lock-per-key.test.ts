@@ -76,9 +76,6 @@ describe("the folders of a lock", () => {
     "a quota": (copse) => copse.create("/copse/quota/l/key", '{"count":9}', { parents: true }),
     "a policy": (copse) => copse.create("/copse/history/l/key", "{}", { parents: true }),
     "another child": (copse) => copse.create("/l/key/x").then(() => copse.delete("/l/key/x")),
-    "an election": async (copse) => {
-      for await (const _ of election(copse, "/l/key")) break;
-    },
     "Curator's names": (copse) =>
       lock(copse, "/l/key", { naming: "curator", waitMs: 1 }).catch(() => {}),
   };

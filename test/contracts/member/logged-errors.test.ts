@@ -23,6 +23,7 @@ const logged: Record<string, readonly string[]> = {
   "cli/serving/serving-process": [
     "only the log level stays as it was; check-config finds the mistake",
     down,
+    down,
   ],
   "cli/serving/local-edges": [
     "the edge is started again at once",
