@@ -50,7 +50,9 @@ const noData: Row = {
         ["a promise in a field", "await it", { a: Promise.resolve(1) }, { a: {} }],
         ["NaN", "NaN", { limit: Number.NaN }, { limit: null }],
         ["an invalid Date", "Invalid Date", [new Date(Number.NaN)], [new Date(0), null]],
-        ["a Map", "a Map", new Map([["a", 1]]), { a: 1 }],
+        ["a Map", "this Map", new Map([["a", 1]]), { a: 1 }],
+        ["a response", "this Response", new Response("{}"), {}],
+        ["an error in a field", "this Error", { a: new Error("no") }, { a: new URL("ws://a") }],
       ] as const
     ).map(([name, advice, wrong, right]) =>
       refuses(`set of ${name}`, advice, [wrong, right], ({ copse }, value) =>
@@ -62,7 +64,7 @@ const noData: Row = {
         ["a promise", "await it", Promise.resolve({})],
         // biome-ignore lint/suspicious/noThenProperty: a query of Prisma is a thenable
         ["a query", "await it", { then: ignore }],
-        ["a Map", "a Map", new Map([["limit", 2]])],
+        ["a Map", "this Map", new Map([["limit", 2]])],
       ] as const
     ).map(([name, advice, wrong]) =>
       refuses(`${name} for a schema with defaults`, advice, [wrong, { limit: 2 }], (scene, value) =>

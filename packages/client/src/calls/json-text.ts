@@ -3,12 +3,16 @@ import { CopseError } from "../errors.ts";
 
 /** @throws CopseError SCHEMA for a value that JSON would store as `null` or `{}` */
 export function checkStorable(path: string, value: unknown): void {
+  const kind = {}.toString.call(value).slice(8, -1);
   const lost =
     typeof value === "number" || value instanceof Date
       ? !Number.isFinite(+value) && `${value}: pass a valid value, or null`
       : typeof (value as PromiseLike<unknown> | null)?.then === "function"
         ? "a promise: await it first"
-        : (value instanceof Map || value instanceof Set) && "a Map or Set: pass an object or array";
+        : kind !== "Object" &&
+          kind !== "Array" &&
+          JSON.stringify(value) === "{}" &&
+          `this ${kind}: pass an object or array`;
   if (lost) throw new CopseError("SCHEMA", `JSON can't hold ${lost}`, { path });
 }
 

@@ -17,7 +17,7 @@ const shared: WeakMap<AbortSignal, AbortCalls> = new WeakMap();
 export function onAbort(signal: AbortSignal | undefined, call: () => void): () => void {
   if (signal?.aborted !== false) {
     if (signal) call();
-    return doNothing;
+    return () => {};
   }
   const { calls, listener } = shared.get(signal) ?? share(signal);
   calls.add(call);
@@ -37,8 +37,6 @@ function share(signal: AbortSignal): AbortCalls {
   signal.addEventListener("abort", listener, { once: true });
   return { calls, listener };
 }
-
-function doNothing(): void {}
 
 export interface JoinedSignal {
   readonly signal: AbortSignal;
