@@ -124,11 +124,16 @@ function load(task) {
   });
 }
 
+/** Three JVMs compile on the cores that they serve with, so their writes get faster for 40 s. */
+function warmingOf({ members, work }) {
+  return members > 1 && work !== "get" ? 40 : 10;
+}
+
 /** Returns each system's figures for one row. */
 function takeTurns(row, systems) {
   const loaded = [...systems].filter(([system]) => !row.without?.includes(system));
   const tasks = new Map(loaded.map(([system, { target }]) => [system, { ...row, ...target }]));
-  return inSlices(tasks, { seconds: seconds * rounds, warmSeconds: isQuick ? 1 : 4 });
+  return inSlices(tasks, { seconds: seconds * rounds, warmSeconds: isQuick ? 1 : warmingOf(row) });
 }
 
 /** The systems run at the same time, and take turns at each load. */

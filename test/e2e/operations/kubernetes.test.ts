@@ -98,8 +98,8 @@ describe.runIf(isHere)("the manifest", () => {
     const placed = await placement();
     expect(zonesOf(placed)).toEqual(before);
 
-    const pods = await cluster.run(commandOf("../../../CHANGELOG.md", "get pods"));
-    const zones = await cluster.run(commandOf("../../../CHANGELOG.md", "get nodes"));
+    const pods = await cluster.run(commandOf("earlier-releases.md", "get pods"));
+    const zones = await cluster.run(commandOf("earlier-releases.md", "get nodes"));
     for (const [at, node] of placed.entries()) {
       expect(pods).toMatch(new RegExp(`^copse-${at} .* ${node} `, "m"));
       expect(zones).toMatch(new RegExp(`^${node} .* ${node[0]}$`, "m"));
