@@ -41,7 +41,7 @@ async function serve(...flags: readonly string[]): Promise<{ port: number; ready
 }
 
 it("prints its version", async () => {
-  const manifest = readFileSync(join(root, "apps/cli/package.json"), "utf8");
+  const manifest = readFileSync(join(root, "package.json"), "utf8");
   const { version } = JSON.parse(manifest) as { version: string };
   expect(await copse("--version")).toBe(`${version}\n`);
 });
