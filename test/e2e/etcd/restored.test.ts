@@ -39,7 +39,7 @@ async function newHub() {
     await using client = await connect(`ws://${listen}`, { token });
     return (await lock(client, "/locks/a")).token;
   };
-  return { etcd, top, config, place, serve, refusal, fencingToken };
+  return { etcd, top, config, place, start, serve, refusal, fencingToken };
 }
 
 async function stop(member: Process): Promise<void> {
@@ -80,6 +80,20 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
       }
     },
   );
+
+  it("starts although a member with the same had-data notes later writes meanwhile", async () => {
+    const { etcd, top, start, serve } = await newHub();
+    await stop(await serve());
+    const { child } = etcd.members[0]!.process;
+    child.kill("SIGSTOP");
+    const member = start();
+    await member.printed(/serving/);
+    const file = join(top, "had-data");
+    const note = JSON.parse(readFileSync(file, "utf8"));
+    writeFileSync(file, JSON.stringify({ ...note, zxid: note.zxid + 1_000 }));
+    child.kill("SIGCONT");
+    await member.printed(/this member leads now/);
+  });
 
   it("refuses an etcd that has lost all data, but begins a hub with another name", async () => {
     const { etcd, top, place, serve, refusal } = await newHub();

@@ -25,6 +25,8 @@ export class HadDataWriter implements FaultSource {
   readonly #member: Member;
   readonly #directory: string;
   readonly #file: string | undefined;
+  /** The note at the start, whichever data it names. */
+  readonly #found: DataNote | null;
   /** After a crash, a member learns only later how much of its log is committed. */
   readonly #noted: DataNote | null;
   readonly #kept: { readonly isPending: boolean };
@@ -48,8 +50,8 @@ export class HadDataWriter implements FaultSource {
     this.#isNeeded = needsHadData(config);
     this.#isChecked = config.outside === null;
     [this.#file] = hadDataFilesOf(config);
-    const note = noteOf(config);
-    this.#noted = note?.directory === directory ? note : null;
+    this.#found = noteOf(config);
+    this.#noted = this.#found?.directory === directory ? this.#found : null;
   }
 
   /**
@@ -59,7 +61,7 @@ export class HadDataWriter implements FaultSource {
   async check(index: number): Promise<void> {
     if (this.#isChecked) return;
     while (this.#member.tree.index < index) await after(lookMs, undefined, { ref: false });
-    refuseOlderLog(this.#config, this.#member);
+    refuseOlderLog(this.#config, this.#member, this.#found);
     this.#isChecked = true;
   }
 
