@@ -128,6 +128,18 @@ it("X8: stops once the event loop runs and the client is connected", () => {
   expect(dials.begun).toBe(1);
 });
 
+it.each([
+  ["stops pinging if the session has no place", 7, 1],
+  ["goes on pinging if only a member that lags knows no place", 6, 2],
+])("X8: %s", (_, zxid, begun) => {
+  const { socket, answer, memory, dials } = startThread();
+  memory[cells.writtenZxid] = 7n;
+  socket.emit("open");
+  answer({ zxid, ephemerals: [], hasPlace: false });
+  vi.advanceTimersByTime(1_250);
+  expect(dials.begun).toBe(begun);
+});
+
 /** Its second dial is opening, and will resume the session. */
 function startResuming() {
   const thread = startThread();

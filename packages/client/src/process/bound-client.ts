@@ -127,6 +127,7 @@ export class BoundClient implements SessionStandIn {
 
   written(request: Record<string, unknown>, reply: Reply): void {
     this.#releases.note(request, reply);
+    if (reply.zxid > this.#read(cells.writtenZxid)) this.#write(cells.writtenZxid, reply.zxid);
   }
 
   /** A connect needs several turns of the event loop, so each turn counts for two beats at most. */
@@ -177,7 +178,7 @@ export class BoundClient implements SessionStandIn {
       const listing = threads().receiveMessageOnPort(this.#listings)?.message as SessionListing;
       if (listing === undefined) return;
       const kept = new Set(listing.ephemerals);
-      this.#hasPlace = listing.hasPlace;
+      this.#hasPlace = listing.hasPlace || listing.zxid < this.#read(cells.writtenZxid);
       this.#queues.removeAll("/", (czxid) => czxid <= listing.zxid && !kept.has(czxid));
     }
   }

@@ -30,6 +30,8 @@ export const cells = {
   resumes: 5,
   /** Since when a release has waited for a connection, by the clock of `beatAt`; else 0. */
   releaseAt: 6,
+  /** Of the client's last answered write. */
+  writtenZxid: 7,
 } as const;
 
 /** The event loop counts as blocked after this share of the session timeout. */
@@ -257,7 +259,9 @@ export function runThread(
       if (reply.resumed) kept.way = "resumed";
       else if (reply.error || reply.zxid === undefined || kept.way === "resuming")
         return steps.lost(kept);
-      if (reply.hasPlace === false) kept.placelessBeatAt = sent.beatAt;
+      // A member that lags confirms pings too, but may not know the place yet.
+      if (reply.hasPlace === false && reply.zxid! >= steps.read(kept, cell.writtenZxid))
+        kept.placelessBeatAt = sent.beatAt;
       // Before the proof, which makes the client read it.
       if (reply.ephemerals && kept.listings) kept.listings.postMessage(reply);
       steps.write(kept, cell.provedWall, sent.wall);
