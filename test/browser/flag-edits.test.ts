@@ -122,18 +122,24 @@ it("merges again during a conflict, and saves no repeated key and no new invalid
   await button(page, "JSON").click();
   await button(page, "Edit").click();
   const editor = page.getByRole("textbox", { name: "Data" });
-  await editor.fill(textWith(1, 0));
+  // Chromium would keep the colour of replaced text as an inline style, which the policy reports.
+  const write = async (text: string): Promise<void> => {
+    await editor.press("ControlOrMeta+A");
+    await editor.press("Delete");
+    await editor.fill(text);
+  };
+  await write(textWith(1, 0));
   for (const z of [0, 5]) {
     await team.admin.set("/config/again", textWith(2, z));
     await button(page, "Merge both").click();
     await expectRefused("Line 2 still marks a conflict.");
   }
   expect(await editor.getByText("<<<<<<<").count()).toBe(1);
-  await editor.fill(textWith(1, 5).replace('"a": 1,', '"a": 1,\n  "a": 2,'));
+  await write(textWith(1, 5).replace('"a": 1,', '"a": 1,\n  "a": 2,'));
   await expectRefused("Line 3: the key a occurs twice");
-  await editor.fill(textWith(1, 5, 150));
+  await write(textWith(1, 5, 150));
   await expectRefused("The flag “cart” is invalid: its share must be from 0 to 100.");
-  await editor.fill(textWith(1, 5));
+  await write(textWith(1, 5));
   expect(await save(page, "/config/again")).toBe(textWith(1, 5));
 });
 

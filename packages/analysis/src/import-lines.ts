@@ -51,13 +51,19 @@ export function parseImport(
       if (conflict === "skip") return;
     }
     for (const field of ignored) warnings.push(`line ${line}: the field ${field} is ignored`);
-    znodes.set(path, { ...znode, path });
+    znodes.set(path, { ...withLivingTtl(znode), path });
     lines.set(path, line);
   };
   const head = parseSubtree(text, { isUnchecked, onZnode });
   const rest = warnings.splice(warningsMax).length;
   if (rest > 0) warnings.push(`and ${rest} more warnings`);
   return { ...head, znodes: parentsFirst([...znodes.values()]), lines, warnings };
+}
+
+/** A TTL that has run out begins again, or the import of an older file would lose its znode. */
+function withLivingTtl(znode: CarriedZnode): CarriedZnode {
+  const { mtime, ...kind } = znode.kind ?? {};
+  return mtime !== undefined && mtime + kind.ttl! <= Date.now() ? { ...znode, kind } : znode;
 }
 
 /** True if the message of `parseImport` may be that of an export that a person has edited. */

@@ -25,6 +25,16 @@ const importing = (lines: readonly string[], ...args: string[]): ReturnType<type
 const treeAt = async (top: string): Promise<string[]> =>
   (await readSubtree(client, top)).map(({ path, data }) => `${path}=${data}`);
 
+it("a TTL goes on after an import, and begins again if it has run out", async () => {
+  const [recent, old] = [Date.now() - 1_000, Date.now() - 3_600_000];
+  const lines = Object.entries({ recent, old }).map(([path, mtime]) =>
+    JSON.stringify({ path, ttl: 600_000, mtime }),
+  );
+  expect((await importing(lines, "/timed", "--unchecked")).code).toBe(0);
+  expect((await client.exists("/timed/recent"))?.mtime).toBe(recent);
+  expect((await client.exists("/timed/old"))?.mtime).toBeGreaterThan(recent);
+});
+
 it("an edited export is refused with advice that works", async () => {
   await client.create("/source/a", "old", { parents: true });
   const lines = (await copse(hub.url, "export", "/source")).out.trim().split("\n");
