@@ -10,7 +10,7 @@ import {
   setRules,
   whoAmI,
 } from "../commands/access.ts";
-import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
+import type { SetAclFlags } from "../commands/acls.ts";
 import type { RevokeFlags } from "../commands/revocations.ts";
 import { collect, integer } from "../settings/flags.ts";
 import { rulesOf } from "../setup/roles.ts";
@@ -39,7 +39,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .command("getacl <path>")
     .description("print a znode's ACL and the default ACL of its children")
     .addOption(staleOption())
-    .action((path: string) => getAcl(path, shared()));
+    .action(async (path: string) => (await import("../commands/acls.ts")).getAcl(path, shared()));
   program
     .command("setacl <path> [items...]")
     .description(
@@ -54,7 +54,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .option("--version <n>", "only if its ACL has this version", integer)
     .addOption(whyOption())
     .action(
-      (
+      async (
         path: string,
         items: string[],
         flags: { default?: readonly string[] | boolean; version?: number },
@@ -68,6 +68,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
               : {}),
           ...(version === undefined ? {} : { version }),
         };
+        const { setAcl } = await import("../commands/acls.ts");
         return setAcl(path, items, given, shared());
       },
     );
