@@ -38,11 +38,11 @@ it("the page of a member without a quorum shows its data, and can write again wh
   const { page: jobs } = await openPage(browser, address.replace("n/config", "locks"));
   await jobs.getByRole("button", { name: "Jobs", exact: true }).click();
   const retryAll = await jobs.getByRole("button", { name: "Retry all" }).elementHandle();
+  // A paused member can't tell the page of the loss, which would disable the button.
+  first!.process.child.kill("SIGSTOP");
   for (const { process } of others) await process.kill9();
-  // The page may already have noticed the loss, and disabled the button.
-  await retryAll!.evaluate((button) =>
-    Object.assign(button as HTMLElement, { disabled: false }).click(),
-  );
+  await retryAll!.evaluate((button) => (button as HTMLElement).click());
+  first!.process.child.kill("SIGCONT");
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
     await page.getByRole("alert").getByText("Members 2 and 3 are down.").waitFor();
@@ -59,7 +59,8 @@ it("the page of a member without a quorum shows its data, and can write again wh
   await open.getByRole("textbox", { name: "Data" }).getByText("a draft, continued").waitFor();
   await open.getByRole("button", { name: "Save", exact: true }).click();
   await open.getByText("Saved as version 1.").waitFor();
-  await typing.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+  // With all members up, the header may count the queue as a problem instead.
+  await typing.getByRole("link", { name: /^Live · (3 of 3 members|1 problem)$/ }).waitFor();
   expect(await typing.getByLabel("Name of the new flag").inputValue()).toBe("half typed");
   await jobs.getByText(/back in the queue/).waitFor();
   await copse.close();
