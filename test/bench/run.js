@@ -26,6 +26,7 @@ import { measureCaches, measureFlags, measureGets, measureProxy, measureTurns } 
 import { measureGrowth } from "./growth.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureHolders } from "./holders.js";
+import { measureInterfaces } from "./interfaces.js";
 import { measureLoneWrites } from "./lone.js";
 import { runNats } from "./nats.js";
 import { measureOwners } from "./owners.js";
@@ -213,6 +214,7 @@ for (const [name, measure] of Object.entries({
   groups: measureGroups,
   services: measureServices,
   holders: measureHolders,
+  ...(only?.includes("interfaces") && { interfaces: measureInterfaces }),
 })) {
   if (!(only?.includes(name) ?? (name !== "holders" || !isQuick))) continue;
   const rivals = {
