@@ -1,5 +1,6 @@
 /** Pings that come beside a session's own connection, on simulated time. */
 import type { ClientPorts } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
 import { testEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
 import type { Message } from "../../support/raw-client.ts";
@@ -13,12 +14,15 @@ async function sessionOn(members: number) {
   const keep = { load: () => null, save: (saved: ResumeKey | null) => (key ??= saved) };
   const worker = await hub.connect({ keep, sessionTimeoutMs: 6_000, member: "1" });
   const ports = (await hub.connect({ readOnly: true })).clock as ClientPorts;
-  const ping = (member: string, session = key, ...more: Message[]) =>
+  const ping = (member: string, session = key, more?: Message, lists?: true) =>
     hub.until(
       new Promise<{ replies: Message[]; code: number }>((resolve) => {
         const replies: Message[] = [];
         const socket = ports.transport(`ws://member-${member}/v1`, {
-          opened: () => socket.send(JSON.stringify([{ id: 1, op: "ping", session }, ...more])),
+          opened: () =>
+            socket.send(
+              JSON.stringify([{ id: 1, op: "ping", session, lists }, more].filter(Boolean)),
+            ),
           received: (text) => replies.push(...[JSON.parse(text)].flat()),
           closed: (code) => resolve({ replies, code }),
         });
@@ -39,6 +43,15 @@ it("[S18] keeps a session at any member, without a write", async () => {
   expect(hub.member().tree.sessions.get(key.id)).toMatchObject({ generation: 1 });
   await hub.advance(4_000);
   expect(await ping("2")).toMatchObject({ code: 4410 });
+});
+
+it("[S18] with lists, names the session's ephemerals, and says if one is a place", async () => {
+  const { hub, worker, ping, key } = await sessionOn(1);
+  const listing = async () => (await ping("1", key, undefined, true)).replies[0];
+  const { stat } = await hub.until(worker.create("/service", null, { ephemeral: true }));
+  expect(await listing()).toMatchObject({ ephemerals: [stat.czxid], hasPlace: false });
+  const { token } = await hub.until(lock(worker, "/locks/a"));
+  expect(await listing()).toMatchObject({ ephemerals: [token, stat.czxid], hasPlace: true });
 });
 
 it("[S18] leaves the client's connection alone, and can do nothing else", async () => {

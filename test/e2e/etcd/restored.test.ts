@@ -1,11 +1,11 @@
 /** Members that start on an etcd that has gone back: O27 and A22 of SPEC.md. */
 // @module-tag ci
 
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { command, freePort, killAll, Process, until } from "../../support/processes.ts";
@@ -93,6 +93,36 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     writeFileSync(file, JSON.stringify({ ...note, zxid: note.zxid + 1_000 }));
     child.kill("SIGCONT");
     await member.printed(/this member leads now/);
+  });
+
+  it("without a writable folder starts again, and has no fault", async () => {
+    const { top, config, serve } = await newHub();
+    // Not even root can create a folder below a file.
+    vi.stubEnv("XDG_STATE_HOME", join(config, "state"));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const named = ["--had-data-file", join(config, "had-data")];
+    await stop(await serve(...named));
+    const member = await serve(...named);
+    const { out } = await copseOffline("status", "--config", config);
+    expect(out).toContain("1 member");
+    expect(out + member.err).not.toMatch(/had-data|revocations/);
+    expect(existsSync(join(top, "had-data"))).toBe(false);
+  });
+
+  it("with had-data moves to etcd and back, and starts again on each engine", async () => {
+    const { etcd, config, serve } = await newHub();
+    const both = ["--order", `raft,etcd://${etcd.endpoints}`];
+    let member = await serve(...both);
+    for (const engine of ["etcd", "raft", "etcd"]) {
+      await copseOffline("create", `/app/at-`, engine, "--sequential", "--config", config);
+      const moved = await copseOffline("move", "--to", engine, "--config", config);
+      expect(moved.code, moved.err).toBe(0);
+      await stop(member);
+      member = await serve(...both);
+    }
+    expect((await copseOffline("ls", "/app", "--config", config)).out.match(/at-/g)).toHaveLength(
+      3,
+    );
   });
 
   it("refuses an etcd that has lost all data, but begins a hub with another name", async () => {

@@ -78,7 +78,7 @@ export class HadDataWriter implements FaultSource {
     while (this.#writing !== null) await this.#writing;
     const { cluster, tree } = this.#member;
     if (cluster === "" || !this.#isNeeded || !this.#isChecked || this.#kept.isPending) return;
-    const stored = this.#config.outside === null ? this.#member.order.durablyCommitted : tree.index;
+    const stored = this.#config.outside === null ? this.#member.order.durablyCommitted : 0;
     const index = Math.max(this.#noted?.index ?? 0, stored);
     const zxid = Math.max(this.#noted?.zxid ?? 0, tree.zxid);
     const note = { cluster, directory: this.#directory, index, zxid };
