@@ -126,8 +126,8 @@ function load(task) {
 }
 
 /** Three JVMs compile on the cores that they serve with, so their writes get faster for 40 s. */
-function warmingOf({ members, work }) {
-  return members > 1 && work !== "get" ? 40 : 10;
+function warmingOf({ members, work, outstanding }) {
+  return members > 1 && work === "set" && outstanding > 1 ? 40 : 10;
 }
 
 /** Returns each system's figures for one row. */
