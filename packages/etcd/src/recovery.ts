@@ -83,7 +83,7 @@ function readState(etcd: Etcd, keys: Keys): Promise<StoredState> {
       for (const entry of entries) applyEntry(tree, entry);
     },
     accepts: async (index) => {
-      // Beyond each snapshot of the old state, so that no member takes the new one for known.
+      // With a higher index, no member can mistake the new state for one that it has.
       resolve({ tree, place: { index: index + 1, term: 0 } });
       return false;
     },

@@ -20,7 +20,7 @@ interface GroupedJob {
   readonly job: Znode;
   readonly group: string;
   readonly rank: number;
-  /** The list of its state. */
+  /** The list for the job's state, such as free or retrying. */
   readonly own: JobList;
 }
 

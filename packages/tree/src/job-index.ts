@@ -48,7 +48,7 @@ export class QueueJobs {
   readonly #retrying: readonly JobList[] = byInterruptions(() => this.#listByTime());
   /** Delayed before their first attempt. */
   readonly #scheduled: JobList = this.#listByTime();
-  /** The same for jobs with a group, which they have yet to join. */
+  /** Jobs with a group that are delayed before their first attempt. They join it when due. */
   readonly #deferred: JobList = this.#listByTime();
   readonly #groups: JobGroups = new JobGroups((one, other) => this.#compare(one, other));
   readonly #running: JobList = this.#listByPlace();

@@ -61,7 +61,7 @@ export interface OpenTxn {
   readonly connection: string;
   readonly proofs?: readonly Proof[];
   readonly wall?: number;
-  /** Of one token subject. It counts only if the session gets its first token. */
+  /** The limit for one token subject. It applies only if the session gets its first token. */
   readonly sessionsMax?: number;
   /** A move with `reloads` also deletes the session's places. */
   readonly format?:

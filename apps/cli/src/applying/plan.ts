@@ -78,7 +78,7 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
   return { notes, refusal, outdated, wanted, hasDrift: drifted.length > 0, isMixed, record };
 }
 
-/** Like the next two functions, it continues the sentence "nothing was applied". */
+/** This result, like those of the next two functions, continues "nothing was applied". */
 function whyForeign(
   { applied, checkout, nested, folder }: ApplyFacts,
   { to, deployed }: ApplyFlags,

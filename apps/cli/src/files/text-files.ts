@@ -8,9 +8,9 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { decodeText, jsonFaultAt, placeIn } from "@copse/client/subtree-text";
 import { UsageError } from "../exit-code.ts";
 
-/** No reply of a hub is larger, so no value can be. */
+/** The largest reply of a hub, which also limits the size of a value. */
 export const fileBytesMax = 16_777_216;
-/** Of JSON and YAML. Most parsers and validators are recursive. */
+/** The deepest nesting of JSON and YAML, because most parsers and validators are recursive. */
 export const levelsMax = 500;
 const chunkBytes = 65_536;
 

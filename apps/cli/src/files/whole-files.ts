@@ -9,7 +9,7 @@ import { dirname, join } from "node:path";
 
 type FileContent = Parameters<typeof writeFile>[1];
 
-/** Of a file with a value, which may be secret: only the owner may read it. */
+/** The mode of a file with a value. It may be secret, so only the owner may read it. */
 export const privateMode = 0o600;
 
 export async function writePrivateFile(file: string, content: FileContent): Promise<void> {

@@ -12,7 +12,7 @@ import { dirname, join, resolve } from "node:path";
 import { UsageError } from "../exit-code.ts";
 
 const outputBytesMax = 1_073_741_824;
-/** A hook gets these for its own repository. Settings and credentials stay. */
+/** Git sets these variables for a hook's own repository. Settings and credentials are kept. */
 const localVariable =
   /^GIT_(\w*(DIR|WORK_TREE|OBJECT_DIRECTOR(Y|IES)|PREFIX|PATHSPECS)|(INDEX|SHALLOW|GRAFT)_FILE|NAMESPACE|QUARANTINE_PATH)$/;
 

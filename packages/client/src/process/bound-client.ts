@@ -44,7 +44,7 @@ export class BoundClient implements SessionStandIn {
   /** Null without a session. */
   #terms: ThreadTerms | null = null;
   #listings: MessagePort | undefined;
-  /** By the last listing of the present block. */
+  /** False if the hub has said during the present block that the session has no place. */
   #hasPlace = true;
   #seenResumes = 0;
   #seenProofAt = 0;

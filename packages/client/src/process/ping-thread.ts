@@ -122,7 +122,7 @@ export function pingThread(): PingThread {
   return acrossCopies("thread", new PingThread());
 }
 
-/** Infinity without a limit, and where Linux's files don't tell. */
+/** Returns Infinity if there is no limit, or if `/proc` can't be read. */
 function freeAddressBytes(): number {
   const numberIn = (file: string, pattern: RegExp): number => {
     const text = process.getBuiltinModule("node:fs").readFileSync(`/proc/self/${file}`, "latin1");

@@ -30,7 +30,7 @@ export const cells = {
   resumes: 5,
   /** Since when a release has waited for a connection, by the clock of `beatAt`; else 0. */
   releaseAt: 6,
-  /** Of the client's last answered write. */
+  /** The zxid of the client's last answered write. */
   writtenZxid: 7,
 } as const;
 
@@ -41,7 +41,7 @@ export const blockedShare: number = 1 / 8;
 export interface ThreadTerms extends Resumption {
   readonly id: string;
   readonly memory: BigInt64Array;
-  /** For each `SessionListing`. Only the first terms of a session have it. */
+  /** The port that gets each `SessionListing`. It is sent only once for a session. */
   readonly listings?: MessagePort | undefined;
   readonly cluster: string | null;
   /** The addresses that the client has found for its URLs. */
@@ -262,7 +262,7 @@ export function runThread(
       // A member that lags confirms pings too, but may not know the place yet.
       if (reply.hasPlace === false && reply.zxid! >= steps.read(kept, cell.writtenZxid))
         kept.placelessBeatAt = sent.beatAt;
-      // Before the proof, which makes the client read it.
+      // The client reads the listing when it sees a new proof, so the listing goes first.
       if (reply.ephemerals && kept.listings) kept.listings.postMessage(reply);
       steps.write(kept, cell.provedWall, sent.wall);
       steps.write(kept, cell.provedAt, sent.at);

@@ -25,7 +25,7 @@ export class HadDataWriter implements FaultSource {
   readonly #member: Member;
   readonly #directory: string;
   readonly #file: string | undefined;
-  /** The note at the start, whichever data it names. */
+  /** What the file said when this member started, even if it names another directory. */
   readonly #found: DataNote | null;
   /** After a crash, a member learns only later how much of its log is committed. */
   readonly #noted: DataNote | null;

@@ -115,7 +115,7 @@ function store(
   if (isRefusal(created)) return created;
   const result = { path: created.path! };
   const job = work.tree.find(result.path)!;
-  // A replaced job has left its delay, or an older format the lease or delay of a deleted job.
+  // A replaced job leaves its delay behind. In older formats, deleted jobs also left leases.
   const stale = work.format >= txnFormat.jobNotes ? namesake(job, leases) : undefined;
   if (stale?.kind !== persistent) work.evict(stale);
   if (write.op === "putJob") return result;

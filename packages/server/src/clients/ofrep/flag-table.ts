@@ -139,7 +139,7 @@ class PreparedFlag {
     const value = "value" in found ? this.#spelledValueOf(found.variant) : undefined;
     const notes = { ...fieldsOf(this.#flag), metadata: fieldsOf(this.#spelled)["metadata"] };
     const metadata = flagMetadataOf(notes);
-    // Python's provider fails without this key. A name could be taken for a real variant.
+    // Python's provider needs this key. It is empty, because a name would look like a real variant.
     const { variant = "" } = found;
     return { status: 200, json: stringifySpelled({ key, value, reason, variant, metadata }) };
   }

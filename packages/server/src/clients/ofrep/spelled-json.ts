@@ -7,7 +7,7 @@
  */
 import { randomUUID } from "node:crypto";
 
-/** No client learns it, so no stored string has it. */
+/** No client ever sees this mark, so no stored string contains it. */
 const mark = randomUUID();
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const marked = new RegExp(`"${mark}([^"]*)"`, "g");
