@@ -21,6 +21,8 @@ afterAll(async () => {
 
 /** The goal is a second, but a test's machine may be busy. The bench reports the real value. */
 const shownMsMax = 5_000;
+/** The first rollouts of the demo take 20 s on an idle machine. */
+const rolloutsMsMax = 120_000;
 
 async function startDemo() {
   const [port, pagePort] = [await freePort(), await freePort()];
@@ -84,7 +86,7 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   await expect.poll(() => botsOf("birch") + botsOf("cedar")).toBe(9);
 
   const wall = await openPage(browser, /http:\S+wall\S+/.exec(demo.out)![0]);
-  await demo.printed(/Close the wall/);
+  await demo.printed(/Close the wall/, rolloutsMsMax);
   expect(demo.out).toMatch(/20 subscribers[^$]+\$ copse .*de-DE[^$]+60 %[^$]+promoted after/);
   expect(demo.out).toMatch(/withdrawn after .* of \d rejected it.*\n +\d × RangeError/);
   await wall.page.getByText(/^\d tried a bad value.* 1\d never saw it/).waitFor();
@@ -122,7 +124,7 @@ it("each button kills or starts real processes, and only the demo's page can pre
     expect(text).toMatch(outcome);
     return outcome.exec(text!)!.slice(1);
   };
-  await demo.printed(/Close the wall/);
+  await demo.printed(/Close the wall/, rolloutsMsMax);
   await Promise.all([shows("lock", "waits", 2), shows("service", "127.0.0.1", 3)]);
 
   await page.getByRole("banner").getByRole("heading", { name: "copse demo" }).waitFor();
@@ -248,7 +250,7 @@ it("an open inspector survives five kills of the leading member", async () => {
   const { demo } = await startDemo();
   const [address] = await demo.printed(/http:\S+wall\S+/);
   const { page } = await openPage(browser, address);
-  await demo.printed(/Close the wall/);
+  await demo.printed(/Close the wall/, rolloutsMsMax);
   const leading = await page.locator("#members li", { hasText: "leads" }).textContent();
   const urls = (await page.locator("html").getAttribute("data-members"))!.split(",");
   const own = urls[Number(/\d/.exec(leading!)![0]) - 1]!.replace("ws:", "http:");

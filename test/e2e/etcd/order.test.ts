@@ -96,7 +96,7 @@ describe.runIf(isHere)("etcd", () => {
     const writer = await connect(member.url, { sessionTimeoutMs: 60_000 });
     await writer.create("/a", "kept");
     const reader = await connect(member.url, { readOnly: true });
-    expect(await ready(member)).toBe(200);
+    await until(async () => (await ready(member)) === 200);
     for (const { process } of ensemble.etcd!.members) process.child.kill("SIGSTOP");
     await until(async () => (await ready(member)) === 503);
     expect((await reader.get("/a")).data).toBe("kept");

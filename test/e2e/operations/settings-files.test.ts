@@ -20,9 +20,9 @@ const ran = async (
 
 describe("the command", () => {
   it("prints its version, and reports an invalid settings file before anything starts", async () => {
-    const { version } = JSON.parse(
-      readFileSync(`${root}/packages/server/package.json`, "utf8"),
-    ) as { version: string };
+    const { version } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")) as {
+      version: string;
+    };
     expect(await ran("--version")).toMatchObject({ code: 0, out: `${version}\n` });
     const file = `${temporaryFolder("config")}/copse.json`;
     const { cert, key } = new CertificateAuthority().sign("hub");
