@@ -166,8 +166,9 @@ describe("the hub", () => {
 
   it("[F1] stores no job with a group while it is held at an older format", async () => {
     const hub = await new RecordedMember(0, ["1"], { heldFormat: 24 }).withClients({});
-    expect(await hub.call(1, put)).toMatchObject({ error: { code: "UNAVAILABLE" } });
+    expect(await hub.call(1, put)).toMatchObject({ error: { code: "UNIMPLEMENTED" } });
     expect(hub.member.tree.find("/q")).toBeUndefined();
+    expect(await hub.call(1, { op: "create", path: "/later" })).toMatchObject({ path: "/later" });
   });
 
   it.each([

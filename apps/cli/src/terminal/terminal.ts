@@ -15,7 +15,7 @@ import {
   open,
 } from "@copse/client";
 import { decodeText } from "@copse/client/subtree-text";
-import { refusalDetails, spareParameter } from "@copse/protocol/layouts";
+import { spareParameter } from "@copse/protocol/layouts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { readLimited, whyUnread } from "../files/text-files.ts";
 import { connectPatiently } from "./slow-names.ts";
@@ -183,7 +183,7 @@ export async function withClient(
     void copse.close();
   });
   try {
-    await Promise.race([work(copse), unsupported(copse, waitMs)]);
+    await work(copse);
     // A stream ends without an error if its client is closed.
     if (failure !== undefined && process.exitCode === undefined) throw failure;
   } catch (error) {
@@ -268,23 +268,6 @@ function onHopeless(
       const lost = `the connection was lost, and there was no new one in ${reconnectMs} ms`;
       fail(new CopseError("UNAVAILABLE", `${lost}: ${reason ?? "no answer"}`));
     }
-  });
-}
-
-/**
- * Rejects if a write has needed a newer build of some member for `waitMs`. The client would repeat
- * it until that member is upgraded, and the member may be stopped for good.
- */
-function unsupported(copse: Copse, waitMs: number): Promise<never> {
-  let since: number | undefined;
-  return new Promise((_, reject) => {
-    copse.status.subscribe(({ reason }) => {
-      if (refusalDetails(reason).kind !== "older-member") return;
-      since ??= performance.now();
-      if (performance.now() - since < waitMs) return;
-      const advice = "Upgrade it, or remove it if it is down for good: see copse member list";
-      reject(new CopseError("UNAVAILABLE", `${reason}. ${advice}`));
-    });
   });
 }
 

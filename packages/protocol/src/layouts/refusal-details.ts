@@ -24,8 +24,7 @@ type RefusalKind =
   | "nearly-full"
   | "other-rollout"
   | "no-quorum"
-  | "data-lost"
-  | "older-member";
+  | "data-lost";
 
 const wordings: Readonly<Record<RefusalKind, RegExp>> = {
   "needs-admin": /^needs the permission to administer the root/,
@@ -48,7 +47,6 @@ const wordings: Readonly<Record<RefusalKind, RegExp>> = {
   // The status of a client puts its own words before these.
   "no-quorum": /^(?:.*[:(] ?)?no quorum/,
   "data-lost": /^(?:.*[:(] ?)?the data directory was deleted/,
-  "older-member": /^(?:.*[:(] ?)?a member of the ensemble runs a build that does not support/,
 };
 
 export interface RefusalDetails {
