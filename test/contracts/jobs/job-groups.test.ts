@@ -318,7 +318,7 @@ describe("a worker", () => {
     expect(warn.mock.calls).toEqual(lines);
   });
 
-  it("shows no job's data to `onError: console.error`", async () => {
+  it("shows no job's data to a logger that is `onError`", async () => {
     const { hub, jobs } = await queue();
     await jobs.put("a secret");
     const onError = vi.fn();
@@ -328,6 +328,6 @@ describe("a worker", () => {
     const [error, job] = onError.mock.calls[0]!;
     expect(job.data).toBe("a secret");
     expect(format(error, job)).toContain(job.path);
-    expect(format(error, job)).not.toContain("a secret");
+    expect(format(error, job, JSON.stringify(job), { ...job })).not.toContain("a secret");
   });
 });

@@ -4,6 +4,7 @@ import { lock } from "@copse/recipes/lock";
 import { countJobs, type ExtendableJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import axios from "axios";
+import * as v from "valibot";
 import { expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
 import { aborted } from "../../support/worker-clients.ts";
@@ -28,6 +29,15 @@ it("J8: typed and untyped clients share a queue", async () => {
   await job.done();
   expect(job.signal.aborted).toBe(true);
   expect(await typed.size()).toBe(1);
+});
+
+it("J8: the error of a rejected job shows its value to no logger", async () => {
+  const { copse, plain } = await start();
+  await plain.put('{"card":"a secret"}');
+  const queue = workQueue(copse, defineNode("/q", v.object({ to: v.string() })));
+  const error = await queue.take().catch((thrown) => thrown);
+  expect(error.issues).toHaveLength(1);
+  expect(JSON.stringify(error)).not.toContain("a secret");
 });
 
 it("J8: put refuses a value that doesn't match", async () => {
