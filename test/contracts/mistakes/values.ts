@@ -77,6 +77,9 @@ const noData: Row = {
     refuses("set of a share in quotes", "without quotes", ["100", 100], ({ copse }, share) =>
       copse.set(Flags, { a: shareOf(share) }),
     ),
+    refuses("an update to no share", "must be a number", [undefined, 0], ({ copse }, share) =>
+      copse.update(Flags, () => ({ a: shareOf(share) })),
+    ),
     gives<unknown>(
       "an update of flags beside an invalid flag",
       ["100", "SCHEMA"],
@@ -115,6 +118,9 @@ const noData: Row = {
   recipes: [
     refuses("a rollout of undefined", "data must be", [undefined, "{}"], ({ hub, copse }, data) =>
       hub.until(rollout(copse, [{ path: "/value", data }], brief)),
+    ),
+    refuses("a job of undefined", "data must be", [undefined, null], ({ copse }, data) =>
+      workQueue(copse, "/queue").put(data),
     ),
     refuses("a typed job of a promise", "await it", [Promise.resolve({}), {}], ({ copse }, value) =>
       workQueue(copse, defineNode("/queue")).put(value),
