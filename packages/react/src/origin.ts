@@ -18,6 +18,11 @@ interface KnownOrigin<T> {
   };
 }
 
+/** With this argument, which is no part of the API, a displaced store doesn't throw. */
+export interface RenderedStore<T> {
+  get(willSubscribe: true): T;
+}
+
 type RenderedState<T> = Pick<Store<T>, "status" | "error" | "stat"> & { readonly value: T };
 
 /** All parts of a page must hydrate with the same state, however late they load. */
@@ -42,7 +47,7 @@ function renderedState<T>(store: Store<T>, origin: KnownOrigin<T>): RenderedStat
   const { status, error, stat } = store;
   // An app that awaits `ready()` before it hydrates does so because its server does.
   const wasAwaited = origin.isAwaited && status !== "cached" && !origin.stat;
-  if (wasAwaited) return { value: store.get(), status, error, stat };
+  if (wasAwaited) return { value: (store as RenderedStore<T>).get(true), status, error, stat };
   return {
     value: origin.value,
     status: origin.stat ? "cached" : "waiting",

@@ -39,6 +39,19 @@ it("a suspended hook gets no value that its definition refuses", async () => {
   await shows(3, -3);
 });
 
+it("a store that 300 other paths have displaced renders its current value", async () => {
+  const { copse, show, shows } = await page();
+  await copse.create("/switch", "on");
+  const store = copse.store("/switch");
+  await store.ready();
+  for (let at = 0; at < 300; at++) await copse.store(`/other/${at}`).ready();
+  await copse.set("/switch", "off");
+  vi.stubGlobal("document", {});
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, "document"));
+  show(() => hooks.useStore(store).value);
+  await shows("off");
+});
+
 it("the children of an unreadable znode are denied", async () => {
   const { copse, show, shows } = await page();
   show(() => hooks.useChildren("/a").status);
