@@ -5,8 +5,9 @@ import { liveValues } from "@copse/client/server";
 import { barrier } from "@copse/recipes/barrier";
 import { runCoordinator } from "@copse/recipes/cron";
 import { lead, observeLeader } from "@copse/recipes/election";
-import { lock, withLock } from "@copse/recipes/lock";
+import { lock, lockHolder, withLock } from "@copse/recipes/lock";
 import { presence } from "@copse/recipes/presence";
+import { reservations } from "@copse/recipes/reservations";
 import { workQueue } from "@copse/recipes/work-queue";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
@@ -154,6 +155,8 @@ const calls: [string, (copse: Client) => Promise<unknown>][] = [
   ["get", (copse) => copse.get("/tenants")],
   ["update", (copse) => copse.update("/count", () => "1")],
   ["put", (copse) => workQueue(copse, "/q").put("job")],
+  ["lockHolder", (copse) => lockHolder(copse, "/lock")],
+  ["release", (copse) => reservations(copse, "/seats").release("12A", { owner: "ann" })],
 ];
 const waits: typeof calls = [
   ["withLock", (copse) => withLock(copse, "/lock", async () => {})],
