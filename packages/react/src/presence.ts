@@ -23,7 +23,7 @@ export function usePresence<User>(
   const copse = useClientFor("usePresence");
   // Strict mode mounts components twice.
   const [ownId] = useState(() => nanoid(12));
-  const id = options.id ?? ownId;
+  const id = options.id || ownId;
   const [room, setRoom] = useState<Room<User> | null>(null);
   const [error, setError] = useState<CopseError | null>(null);
   const text = JSON.stringify(options.user);

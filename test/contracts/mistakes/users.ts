@@ -4,6 +4,7 @@ import { canaries } from "@copse/client/canary";
 import { flagValue } from "@copse/openfeature/values";
 import { CopseProvider, type CopseProviderProps, useCopse, useNode } from "@copse/react";
 import { group } from "@copse/recipes/group";
+import { presence } from "@copse/recipes/presence";
 import { reservations } from "@copse/recipes/reservations";
 import { treeCache } from "@copse/recipes/tree-cache";
 import { workQueue } from "@copse/recipes/work-queue";
@@ -170,6 +171,10 @@ const blankId: Row = {
     refuses("a reservation's owner", "owner", [" ", "7"], ({ copse }, owner) =>
       reservations(copse, "/seats").take("12A", { owner, ttlMs: 1_000 }),
     ),
+    gives("a participant's id", [" ", false], ["7", true], async ({ copse }, id) => {
+      await using _ = await presence(copse, "/room", { user: 1, id });
+      return (await copse.children("/room")).children.includes(id);
+    }),
     refuses("a member's id", "BAD_ARGUMENTS", ["", "7"], ({ copse }, id) =>
       group(copse, "/group").join("", { id }),
     ),
