@@ -8,6 +8,7 @@ import { lead, observeLeader } from "@copse/recipes/election";
 import { lock, lockHolder, withLock } from "@copse/recipes/lock";
 import { presence } from "@copse/recipes/presence";
 import { reservations } from "@copse/recipes/reservations";
+import { rollout } from "@copse/recipes/rollout";
 import { workQueue } from "@copse/recipes/work-queue";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
@@ -168,8 +169,10 @@ const otherWaits: typeof calls = [
   ["a run of node-cron", (copse) => runCoordinator(copse, "/runs").shouldRun("now", 30_000)],
 ];
 
+const scripts: typeof calls = [...calls, ...waits, ["a rollout", (copse) => rollout(copse, [])]];
+
 describe("a fixed token", () => {
-  it.each([...calls, ...waits])("that is mistyped fails %s within seconds", async (_, call) => {
+  it.each(scripts)("that is mistyped fails %s within seconds", async (_, call) => {
     const { hub, client } = await server();
     const failed = call(client({ token: "mistyped" })).catch(({ code }) => code);
     await hub.advance(3_000);
