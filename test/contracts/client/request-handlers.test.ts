@@ -5,8 +5,10 @@ import { liveValues } from "@copse/client/server";
 import { barrier } from "@copse/recipes/barrier";
 import { runCoordinator } from "@copse/recipes/cron";
 import { lead, observeLeader } from "@copse/recipes/election";
-import { lock, withLock } from "@copse/recipes/lock";
+import { lock, lockHolder, withLock } from "@copse/recipes/lock";
 import { presence } from "@copse/recipes/presence";
+import { reservations } from "@copse/recipes/reservations";
+import { rollout } from "@copse/recipes/rollout";
 import { workQueue } from "@copse/recipes/work-queue";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
@@ -154,6 +156,8 @@ const calls: [string, (copse: Client) => Promise<unknown>][] = [
   ["get", (copse) => copse.get("/tenants")],
   ["update", (copse) => copse.update("/count", () => "1")],
   ["put", (copse) => workQueue(copse, "/q").put("job")],
+  ["lockHolder", (copse) => lockHolder(copse, "/lock")],
+  ["release", (copse) => reservations(copse, "/seats").release("12A", { owner: "ann" })],
 ];
 const waits: typeof calls = [
   ["withLock", (copse) => withLock(copse, "/lock", async () => {})],
@@ -165,8 +169,10 @@ const otherWaits: typeof calls = [
   ["a run of node-cron", (copse) => runCoordinator(copse, "/runs").shouldRun("now", 30_000)],
 ];
 
+const scripts: typeof calls = [...calls, ...waits, ["a rollout", (copse) => rollout(copse, [])]];
+
 describe("a fixed token", () => {
-  it.each([...calls, ...waits])("that is mistyped fails %s within seconds", async (_, call) => {
+  it.each(scripts)("that is mistyped fails %s within seconds", async (_, call) => {
     const { hub, client } = await server();
     const failed = call(client({ token: "mistyped" })).catch(({ code }) => code);
     await hub.advance(3_000);

@@ -166,8 +166,9 @@ describe("the hub", () => {
 
   it("[F1] stores no job with a group while it is held at an older format", async () => {
     const hub = await new RecordedMember(0, ["1"], { heldFormat: 24 }).withClients({});
-    expect(await hub.call(1, put)).toMatchObject({ error: { code: "UNAVAILABLE" } });
+    expect(await hub.call(1, put)).toMatchObject({ error: { code: "UNIMPLEMENTED" } });
     expect(hub.member.tree.find("/q")).toBeUndefined();
+    expect(await hub.call(1, { op: "create", path: "/later" })).toMatchObject({ path: "/later" });
   });
 
   it.each([
@@ -317,7 +318,7 @@ describe("a worker", () => {
     expect(warn.mock.calls).toEqual(lines);
   });
 
-  it("shows no job's data to `onError: console.error`", async () => {
+  it("shows no job's data to a logger that is `onError`", async () => {
     const { hub, jobs } = await queue();
     await jobs.put("a secret");
     const onError = vi.fn();
@@ -327,6 +328,6 @@ describe("a worker", () => {
     const [error, job] = onError.mock.calls[0]!;
     expect(job.data).toBe("a secret");
     expect(format(error, job)).toContain(job.path);
-    expect(format(error, job)).not.toContain("a secret");
+    expect(format(error, job, JSON.stringify(job), { ...job })).not.toContain("a secret");
   });
 });
