@@ -135,6 +135,16 @@ const noData: Row = {
       await scene.http("PUT", "", "{}");
       return scene.command("set", scene.realPath, flagsWith(share));
     }),
+    gives<unknown>("a merge that removes a share", [null, 1], [0, 0], async (scene, share) => {
+      await scene.http("PUT", "", flagsWith(50));
+      const [name] = Object.keys(JSON.parse(flagsWith(50)));
+      return scene.command(
+        "set",
+        scene.realPath,
+        "--merge",
+        JSON.stringify({ [name!]: { share } }),
+      );
+    }),
     testedBy("e2e/command/refused-mistakes", "refuses a zxid at which the znode didn't exist"),
     gives("an empty value", ["", 1], ["{}", 0], async (scene, data) => {
       await scene.http("PUT", "", stored);
