@@ -25,9 +25,9 @@ import type { MemberWanted, Page, SearchPage } from "./inspection.ts";
 /** The client's calls for operators. Most need the admin permission on the root. */
 export class OperatorCalls extends EventTarget {
   /** Raw requests of the protocol, for recipes. */
-  readonly calls: Calls;
+  declare readonly calls: Calls;
   /** For subclasses: `calls`, which first refuse unknown options. */
-  protected readonly checked: Pick<Calls, "read" | "write">;
+  declare protected readonly checked: Pick<Calls, "read" | "write">;
 
   constructor(calls: Calls) {
     super();

@@ -28,10 +28,10 @@ export interface ZnodeSource {
 }
 
 export class FollowedZnode {
-  readonly path: string;
+  declare readonly path: string;
   readonly observers: Set<Observer> = new Set();
   /** Ends the wait for the first GET, or for a new observer. */
-  readonly timer: StateTimer;
+  declare readonly timer: StateTimer;
   held: ZnodeVersion | undefined;
   /** How often the hub went back. Its tags may then recur, but URLs that a cache knows must not. */
   restores = 0;

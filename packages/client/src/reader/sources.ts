@@ -38,11 +38,11 @@ const lingerMs = 1_000;
 const validPath = /^(\/(?!\.\.?(\/|$))[^/\p{Cc}\p{Cs}\ufff0-\uffff]+)+$|^\/$/u;
 
 export class ReaderSources implements PollHost {
-  readonly endpoints: readonly string[];
-  readonly ports: ClientPorts;
+  declare readonly endpoints: readonly string[];
+  declare readonly ports: ClientPorts;
   readonly pool: RequestPool = new RequestPool();
-  readonly status: ReaderStatus;
-  readonly dialer: Dialer;
+  declare readonly status: ReaderStatus;
+  declare readonly dialer: Dialer;
   readonly reports: StoreReports = new StoreReports((message) => this.dialer.link?.send(message));
   readonly listeners: Set<(event: SourceEvent) => void> = new Set();
   readonly #options: SourceOptions;

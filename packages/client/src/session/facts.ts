@@ -13,7 +13,7 @@ export class SessionFacts {
   #credentials: ResumeKey | null = null;
   /** The previous page's, until a server answers. */
   #kept: ResumeKey | null;
-  readonly keep: SessionOptions["keep"];
+  declare readonly keep: SessionOptions["keep"];
   cluster: string | null = null;
   /** The watches and subscriptions belong to this cluster. */
   #restored: string | null = null;
