@@ -5,7 +5,7 @@
 import { checkChoice, checkNames } from "./calls/arguments.ts";
 import type { Copse } from "./client.ts";
 import type { NodeDefinition } from "./following/node-schema.ts";
-import { createStore, type StoreOptions, storeArguments } from "./following/store.ts";
+import { RecordView, type StoreOptions, storeArguments } from "./following/store.ts";
 import { plainWebSocket } from "./reader/link.ts";
 import { ReaderSources } from "./reader/sources.ts";
 import type { ClientStatus, Live } from "./session/status.ts";
@@ -14,7 +14,7 @@ import type { ClientPorts, Clock } from "./transport/transport.ts";
 import { givenUrls, shuffled, urlList } from "./transport/urls.ts";
 
 export { CopseError, isCopseError } from "./errors.ts";
-export type { NodeStore, Store, StoreStatus } from "./following/live-store.ts";
+export type { NodeStore, ReadyOptions, Store, StoreStatus } from "./following/live-store.ts";
 export { defineNode, type NodeDefinition, textNode } from "./following/node-schema.ts";
 
 /** The options of `openReader`. */
@@ -63,20 +63,26 @@ export function openReader(
   // The first GET keeps its URL, which a page may have preloaded.
   const [first, ...others] = givenUrls(urlList(urls));
   const sources = new ReaderSources([first!, ...shuffled(others, ports.random)], ports, options);
-  const place = { url: `${urlList(urls)}`, reports: sources.reports, records: new Map() };
+  const place = {
+    url: `${urlList(urls)}`,
+    clock: ports,
+    reports: sources.reports,
+    records: new Map(),
+  };
   const store = (node: string | NodeDefinition<unknown>, given: StoreOptions<unknown> = {}) => {
     if (given.rollout && options.transport === "http")
       throw new TypeError('the rollout option needs a WebSocket: remove transport: "http"');
     const [definition, initial] = storeArguments(node, given);
     const observe = sources.observable(definition.path, "first-get");
-    const stable = createStore(definition, { ...given, initial }, observe, place);
+    const { store: stable } = new RecordView(definition, { ...given, initial }, observe, place);
     return given.rollout?.wrap(stable, definition, sources) ?? stable;
   };
+  const close = async (): Promise<void> => sources.close();
   return {
     store: store as Copse["store"],
     status: sources.status,
     clock: ports,
-    close: async () => sources.close(),
-    [Symbol.asyncDispose]: async () => sources.close(),
+    close,
+    [Symbol.asyncDispose]: close,
   };
 }

@@ -153,7 +153,7 @@ export class Sealed {
         stop();
       };
     };
-    const store: LiveStore<T> = new LiveStore(initial, follow, user, {
+    const store: LiveStore<T> = new LiveStore(initial, follow, this.#copse.clock, user, {
       faulted: () => source.fault(fixedReason),
       rejected: (error, mzxid) => {
         record.reject(mzxid, error);

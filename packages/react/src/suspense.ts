@@ -53,6 +53,5 @@ export function suspendUntilReady(
   if (!answer) return;
   if (waitMs === undefined) throw answer;
   const leftMs = since + waitMs - clock.now();
-  if (leftMs > 0)
-    throw Promise.race([answer, new Promise<void>((end) => clock.after(leftMs, end))]);
+  if (leftMs > 0) throw asked.ready({ waitMs: leftMs });
 }

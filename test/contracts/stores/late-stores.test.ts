@@ -1,5 +1,5 @@
 /** A store that a framework creates late begins with what the other stores of its client show. */
-import { defineNode, textNode } from "@copse/client";
+import { defineNode, type Store, textNode } from "@copse/client";
 import { canaries } from "@copse/client/canary";
 import { sealed } from "@copse/client/sealed";
 import { defineFlags } from "@copse/openfeature/values";
@@ -196,3 +196,39 @@ it.each([["no"], [Symbol("no")], [Object.create(null)]])(
     });
   },
 );
+
+describe.each<[string, (hub: TestEnsemble) => Store<unknown>]>([
+  ["a client", (hub) => hub.client().store("/a")],
+  ["a reader", (hub) => hub.openReader().store("/a")],
+  ["canaries", (hub) => hub.client().store(textNode("/a"), { rollout: canaries() })],
+])("ready with waitMs, in a store of %s,", (_, storeOf) => {
+  it("resolves with the value", async () => {
+    const { hub } = await withValue("1");
+    const store = storeOf(hub);
+    await hub.until(store.ready({ waitMs: 60_000 }));
+    expect(store.get()).toBe("1");
+    expect(() => store.ready(1_500 as never)).toThrow("waitMs");
+  });
+
+  it("resolves in time while the hub is down, and the value follows", async () => {
+    const { hub } = await withValue("1");
+    hub.kill("1");
+    const [store, resolved] = [storeOf(hub), vi.fn()];
+    void store.ready({ waitMs: 1_500 }).then(resolved);
+    await hub.advance(1_400);
+    expect(resolved).not.toHaveBeenCalled();
+    await hub.advance(200);
+    expect([resolved.mock.calls.length, store.status]).toEqual([1, "waiting"]);
+    hub.start("1");
+    await hub.advance(40_000);
+    expect(store.get()).toBe("1");
+  });
+
+  it("resolves if the hub refuses", async () => {
+    const { hub, writer } = await withValue("1");
+    await writer.setAcl("/a", [{ scheme: "ip", id: "192.0.2.1", perms: ["read"] }]);
+    const store = storeOf(hub);
+    await hub.until(store.ready({ waitMs: 60_000 }));
+    expect(store.status).toBe("denied");
+  });
+});

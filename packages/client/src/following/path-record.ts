@@ -57,7 +57,7 @@ export class PathRecord {
   #chosen: Set<DataVersion> = new Set();
 
   /** Each view passes on what the hub has sent. */
-  accept(znode: CachedValue | undefined, isDenied: boolean): void {
+  accept(znode: CachedValue | null | undefined, isDenied?: boolean): void {
     this.status = isDenied ? "denied" : znode ? "live" : "missing";
     if (isDenied || !znode) {
       const kept = this.versions.filter(({ isAssumed }) => isDenied && !isAssumed);
