@@ -130,9 +130,9 @@ describe("create", () => {
       (await ok({ op: "create", path: `${top}/${name}`, ...more }))["stat"].mtime;
     const before = stat.mtime - 1_000;
     expect(await mtimeOf("copy", { ttl: 5_000, mtime: before })).toBe(before);
-    expect(await mtimeOf("plain", { mtime: before })).toBeGreaterThan(before);
     expect(await mtimeOf("ahead", { ttl: 5_000, mtime: 2 * before })).toBeLessThan(2 * before);
     for (const both of [
+      { mtime: before },
       { ephemeral: true, ttl: 1 },
       { ephemeral: true, container: true },
       { container: true, ttl: 1 },

@@ -279,7 +279,8 @@ function decodeCreate(reader: FieldReader): Create | Refusal {
   const parents = reader.flag("parents");
   const counter = reader.optionalInteger("counter", 0, counterMax);
   if (isEphemeral && counter !== null) reader.blame("counter", "excludes ephemeral");
-  const mtime = ttl === null ? null : reader.optionalInteger("mtime", 0);
+  const mtime = reader.optionalInteger("mtime", 0);
+  if (mtime !== null && ttl === null) reader.blame("mtime", "needs ttl");
   const plain: Create = {
     op: "create",
     path,
