@@ -5,6 +5,8 @@ import { merge, mergeAgain } from "@copse/analysis/merge";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isFull, sized } from "../../../test/support/sizes.ts";
+import type { Edit } from "../src/model/edit.ts";
+import { mistakeIn } from "../src/values/unfinished.ts";
 
 const json = (value: unknown) =>
   typeof value === "string" ? value : JSON.stringify(value, null, 2);
@@ -127,4 +129,10 @@ it.each<[string, unknown, unknown, unknown, unknown, unknown]>([
   const { a } = second as { a?: number };
   if (a === undefined) expect(decidedFor("theirs", text)).toBe(second);
   else expect(JSON.parse(decidedFor("theirs", text)).a).toBe(a);
+});
+
+it("checks a long text for a repeated key as soon as it has had a conflict", () => {
+  const edit = { path: "/a", base: "{}", text: `{"a":"${long}","a":1}` } as Edit;
+  expect(mistakeIn(edit)).toBeNull();
+  expect(mistakeIn({ ...edit, ownMarkers: 0 })).toContain("twice");
 });

@@ -21,6 +21,7 @@ import type { DraftViolation } from "./draft-check.ts";
 /** Deeper than any field of a form. */
 const depthMax = 8;
 
+const inputs = ["path", "base", "text", "ownMarkers"] as const;
 /** The review asks several times in each render. */
 let last: { readonly of: Edit; readonly mistake: string | null } | undefined;
 
@@ -28,7 +29,7 @@ let last: { readonly of: Edit; readonly mistake: string | null } | undefined;
 export function mistakeIn(edit: Edit): string | null {
   const marker = markerIn(edit);
   if (marker !== null) return `line ${marker} still marks a conflict`;
-  if (last?.of.text !== edit.text || last.of.base !== edit.base || last.of.path !== edit.path)
+  if (!last || inputs.some((name) => last!.of[name] !== edit[name]))
     last = { of: { ...edit }, mistake: newRepetitionIn(edit) ?? newInvalidFlagIn(edit) ?? null };
   return last.mistake;
 }
