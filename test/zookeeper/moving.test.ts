@@ -158,6 +158,7 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
     expect(await take(running!.url, from)).toMatchObject({ code: 0 });
     raw.socket.destroy();
     await zookeeper.stop();
+    const stoppedAt = Date.now();
     expect(await take(stopped!.url, zookeeper.data)).toMatchObject({
       code: 0,
       err: expect.stringContaining("imported 1003 znodes"),
@@ -174,6 +175,7 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
       expect.stringContaining('"container":true'),
       expect.stringContaining('"ttl":600000'),
     ]);
+    expect(Number(/"mtime":(\d+)/.exec(contents[1]!.join())![1])).toBeLessThan(stoppedAt);
 
     const damages: Record<string, (bytes: Buffer, at: number) => Buffer> = {
       "/jobs/job-0000001499": (bytes, at) => bytes.fill(0, at, at + 1),

@@ -38,7 +38,9 @@ export function parseImport(
   const lines = new Map<string, number>();
   const warnings: string[] = [];
   const onZnode = (znode: CarriedZnode, line: number, fields: LineFields): void => {
-    const ignored = Object.keys(fields).filter((name) => !knownFields.includes(name));
+    const ignored = Object.keys(fields).filter((name) =>
+      name === "mtime" ? znode.kind?.mtime === undefined : !knownFields.includes(name),
+    );
     const fault = faultOf(znode, fields, ignored, hasAcls);
     if (fault !== null) throw new Error(`line ${line}: ${fault}`);
     const path = znode.path || ".";
@@ -61,7 +63,7 @@ export function parseImport(
 }
 
 /** A TTL that has run out begins again, or the import of an older file would lose its znode. */
-function withLivingTtl(znode: CarriedZnode): CarriedZnode {
+export function withLivingTtl(znode: CarriedZnode): CarriedZnode {
   const { mtime, ...kind } = znode.kind ?? {};
   return mtime !== undefined && mtime + kind.ttl! <= Date.now() ? { ...znode, kind } : znode;
 }

@@ -1,6 +1,7 @@
 /** The tree of a ZooKeeper server. Everything that a copy lacks is named. */
 import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
+import { withLivingTtl } from "@copse/analysis/import-lines";
 import type { AclItem } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
@@ -176,16 +177,17 @@ function placeOf(from: string): { readonly servers: readonly URL[]; readonly top
 }
 
 export function toCarriedZnode(
-  { path, data, acl, isEphemeral, isContainer, ttl, counter }: SourceZnode,
+  { path, data, acl, isEphemeral, isContainer, ttl, stat, counter }: SourceZnode,
   top: string,
 ): CarriedZnode {
-  const lasting = isContainer === true ? { container: true } : ttl === undefined ? {} : { ttl };
-  return {
+  const timed = ttl === undefined ? {} : { ttl, mtime: stat.mtime };
+  const lasting = isContainer === true ? { container: true } : timed;
+  return withLivingTtl({
     path: relativePath(top, path),
     data: data === null || !isUtf8(data) ? data : data.toString("utf8"),
     // The root's ACL belongs to the hub.
     kind: path === "/" ? {} : { acl: grantsOf(acl), ...lasting },
     ...(counter > 0 ? { counter } : {}),
     ...(isEphemeral ? { isEphemeral } : {}),
-  };
+  });
 }
