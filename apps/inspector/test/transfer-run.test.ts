@@ -2,11 +2,12 @@
 // @module-tag ci
 
 import { readExport } from "@copse/analysis/transfer";
-import { type Copse, CopseError } from "@copse/client";
-import type { Conflict } from "@copse/client/subtree";
+import { type Copse, CopseError, connect } from "@copse/client";
+import { type Conflict, writeSubtree } from "@copse/client/subtree";
 import { formatSubtree } from "@copse/client/subtree-text";
 import { TestEnsemble } from "@copse/testing";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { startHub } from "../../../test/support/hub.ts";
 import { fileNameOf, nameInFile } from "../src/transfers/file-names.ts";
 import { planCopy, planImport, type Transfer } from "../src/transfers/transfer-plan.ts";
 import { TransferRun } from "../src/transfers/transfer-run.ts";
@@ -172,6 +173,18 @@ describe("a move that is repeated", () => {
     await interfere();
     await expect(move("/from", "/to")).rejects.toMatch("/to exists already, and differs");
   });
+
+  it("finishes the deletion of the top, but takes no other empty folder for that", async () => {
+    for (const path of ["/a/child", "/empty"]) await copse.create(path, null, { parents: true });
+    await new TransferRun(await planCopy(copse, "copy", "/a", "/b"), "fail").run(
+      copse,
+      new AbortController().signal,
+      () => {},
+    );
+    await copse.delete("/a/child");
+    await expect(move("/empty", "/b")).rejects.toMatch("/b exists already, and differs");
+    expect(await move("/a", "/b")).toContain("/a is deleted.");
+  });
 });
 
 it("a moved znode keeps its TTL, and ends when it would have", async () => {
@@ -184,6 +197,29 @@ it("a moved znode keeps its TTL, and ends when it would have", async () => {
   expect(await copse.exists("/b/long")).toMatchObject({ ttl: 10_000 });
   await hub.advance(2_500);
   expect((await copse.children("/b")).children).toEqual(["parent"]);
+});
+
+it("a hub whose format starts a TTL again can't move it, and a copy says so", async () => {
+  const held = await startHub({ heldFormat: 24 });
+  onTestFinished(() => held.destroy());
+  await using older = await connect(held.url);
+  await older.create("/a/timed", "1", { ttl: 600_000, parents: true });
+  const late = "TTLs and the delays of jobs begin again, as at /b/timed.";
+  await expect(planCopy(older, "move", "/a", "/b")).rejects.toMatch(late);
+  expect((await planCopy(older, "copy", "/a", "/b")).notes.join()).toContain(late);
+  expect(await older.exists("/b")).toBeNull();
+  await older.delete("/a/timed");
+  expect((await planCopy(older, "move", "/a", "/b")).notes).toEqual([]);
+});
+
+it("a large top whose TTL has run out is written together with its child", async () => {
+  await copse.create("/a", "x".repeat(300_000), { ttl: 1_000 });
+  await copse.create("/a/child");
+  await hub.advance(2_000);
+  const { znodes } = await readExport(copse, "/a");
+  const onProgress = vi.fn();
+  await writeSubtree(copse, "/b", znodes, { onProgress });
+  expect(onProgress.mock.calls).toEqual([[{ written: 2, skipped: 0 }]]);
 });
 
 describe("the settings of a moved subtree", () => {

@@ -56,6 +56,37 @@ export async function uncheckedPathOf(
   return path && !(await hasSchema(copse, path, schemaFor)) ? path : undefined;
 }
 
+/**
+ * Says if the TTL of a new znode would begin again, because the hub has an older format and ignores
+ * `mtime`. The refusal of a trial shows the stat that the znode would get.
+ */
+export async function ttlWarningOf(
+  copse: Copse,
+  top: string,
+  znodes: readonly CarriedZnode[],
+  spell: (path: string) => string = String,
+): Promise<string | null> {
+  const timed = znodes.filter(({ kind }) => kind?.mtime !== undefined);
+  const stats = await inBatches(timed, ({ path }) =>
+    copse.exists(absolutePath(top, path)).catch((error: unknown) => {
+      if (!isCopseError(error, "NO_AUTH")) throw error;
+    }),
+  );
+  const znode = timed[stats.indexOf(null)];
+  if (znode === undefined) return null;
+  const path = absolutePath(top, znode.path);
+  const ops = [
+    { op: "create", path, data: znode.data, ttl: 1, mtime: 0, parents: true },
+    { op: "check", path, version: 1 },
+  ] as const;
+  const trial = () => copse.multi(ops, { why: "a dry run, which changes nothing" });
+  const error: unknown = await patiently(trial).catch((refusal) => refusal);
+  if (!isCopseError(error) || error.retryable) throw error;
+  return error.stat?.mtime
+    ? `the hub has an older format, so TTLs and the delays of jobs begin again, as at ${spell(path)}`
+    : null;
+}
+
 async function saltOf(copse: Copse): Promise<string> {
   return (await patiently(() => copse.ensemble())).salt ?? "";
 }

@@ -4,7 +4,7 @@
 import { type Copse, connect } from "@copse/client";
 import { readSubtree } from "@copse/client/subtree";
 import { parseSubtree } from "@copse/client/subtree-text";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { readLines } from "../../../apps/cli/src/imported/written-lines.ts";
 import { type Hub, startHub } from "../../support/hub.ts";
 import { copse, copseWith } from "../../support/processes.ts";
@@ -30,9 +30,18 @@ it("a TTL goes on after an import, and begins again if it has run out", async ()
   const lines = Object.entries({ recent, old }).map(([path, mtime]) =>
     JSON.stringify({ path, ttl: 600_000, mtime }),
   );
-  expect((await importing(lines, "/timed", "--unchecked")).code).toBe(0);
+  const { err } = await importing([...lines, '{"path":"a","mtime":1}'], "/timed", "--unchecked");
+  expect(err).toMatch(/^.*line 3: the field mtime is ignored\nimported/);
   expect((await client.exists("/timed/recent"))?.mtime).toBe(recent);
   expect((await client.exists("/timed/old"))?.mtime).toBeGreaterThan(recent);
+});
+
+it("an import warns if the hub's format starts a TTL again", async () => {
+  const held = await startHub({ heldFormat: 24 });
+  onTestFinished(() => held.destroy());
+  const line = JSON.stringify({ path: ".", ttl: 600_000, mtime: Date.now() });
+  const { err } = await copseWith(line, held.url, "import", "/timed", "--unchecked");
+  expect(err).toMatch(/TTLs and the delays of jobs begin again, as at \/timed\nimported 1/);
 });
 
 it("an edited export is refused with advice that works", async () => {

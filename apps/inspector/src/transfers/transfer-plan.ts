@@ -5,6 +5,7 @@ import {
   maySetCounters,
   readExport,
   refuseForeignPasswords,
+  ttlWarningOf,
   uncheckedPathOf,
   writeImport,
 } from "@copse/analysis/transfer";
@@ -119,10 +120,14 @@ async function isHidden(copse: Copse, policy: string): Promise<boolean> {
 /** An interrupted move leaves a part of the source at the target, or the reverse. */
 async function isHalfMoved(copse: Copse, { top, znodes, present }: TransferPlan): Promise<boolean> {
   const target = (await readWhole(copse, top)).znodes;
-  const copied = new Set(target.map(contentOf));
+  // A source that has lost children still has their count, unlike an unrelated empty folder.
+  const isDeleting = target.length > znodes.length;
+  const stateOf = (znode: CarriedZnode): string =>
+    `${isDeleting && znode.counter} ${contentOf(znode)}`;
+  const copied = new Set(target.map(stateOf));
   return (
     present.length === Math.min(znodes.length, target.length) &&
-    znodes.filter((znode) => copied.has(contentOf(znode))).length === present.length
+    znodes.filter((znode) => copied.has(stateOf(znode))).length === present.length
   );
 }
 
@@ -190,6 +195,10 @@ async function completed(
     throw `These znodes have used ${numberOf(numbers)} sequence numbers, and only an admin can continue that many.`;
   const paths = znodes.map(({ path }) => absolutePath(top, path));
   const present = await presentOf(copse, paths);
+  const late = await ttlWarningOf(copse, top, znodes, spelledOut);
+  if (late !== null && plan.what === "move")
+    throw `It can't be moved, because ${late}. Finish the upgrade, or copy it and delete the original.`;
+  const notes = late === null ? plan.notes : [...plan.notes, asSentence(late)];
   const aclOf = async (path: string): Promise<readonly [string, readonly AclItem[]]> => [
     path,
     await copse.getAcl(path).then(
@@ -211,7 +220,7 @@ async function completed(
         ? []
         : await exposureOf(copse, { source, top, znodes: fresh, replaced });
   const created = [...(await absentAbove(copse, paths[0] ?? "/")), ...paths.filter(isNew)];
-  return { ...plan, created, present, exposure: { skip, overwrite } };
+  return { ...plan, notes, created, present, exposure: { skip, overwrite } };
 }
 
 /** The ancestors that a write of this path creates, parents first. */
