@@ -250,6 +250,7 @@ describe("editing", () => {
     );
     await page.getByText("still marks a conflict").waitFor();
     await rewrite(page, '{"limit":23}');
+    await page.getByText("Both of you changed the same lines").waitFor({ state: "detached" });
     await page.getByRole("button", { name: "Save", exact: true }).click();
     await page.getByText("Saved as version 3.").waitFor();
     expectNoComplaints(opened);

@@ -246,9 +246,12 @@ export class EditView extends PageElement {
     return edit.isSaving || this.isOff || this.#violation !== null || mistakeIn(edit) !== null;
   }
 
-  #warning({ problem }: Edit, theirs: LiveZnode | null): Markup {
-    if (problem !== null) return notice("bad", problem);
-    if (theirs === null) return nothing;
+  #warning(edit: Edit, theirs: LiveZnode | null): Markup {
+    if (edit.problem !== null) return notice("bad", edit.problem);
+    const marked =
+      "Both of you changed the same lines: they are marked in the text. Decide, then save.";
+    const isMarked = edit.ownMarkers !== undefined && markerIn(edit) !== null;
+    if (theirs === null) return isMarked ? notice("bad", marked) : nothing;
     const { version } = theirs.stat;
     return notice(
       "warn",
@@ -376,16 +379,13 @@ export class EditView extends PageElement {
     else {
       const mergeDraft = markerIn(edit) === null ? merge : mergeAgain;
       const { text, hasConflict } = mergeDraft(edit.base, edit.text, editable(theirs));
-      const problem = hasConflict
-        ? "Both of you changed the same lines: they are marked in the text. Decide, then save."
-        : null;
       if (hasConflict) {
         const [was, mine, other] = [edit.base, edit.text, editable(theirs)].map(
           (side) => markerLinesOf(side, true).length,
         );
         edit.ownMarkers ??= Math.max(mine!, other!, mine! + other! - was!);
       }
-      Object.assign(edit, editOf(theirs), { text, problem, why: edit.why });
+      Object.assign(edit, editOf(theirs), { text, why: edit.why });
     }
     if (this.#edit === edit)
       this.model.setEdit(edit.path, this.isForm && edit.text === edit.base ? null : edit);
