@@ -1,13 +1,21 @@
 /** What a dialog announces is what changes in the tree, and nothing else changes. */
 // @module-tag ci
 
-import type { MultiOp } from "@copse/client";
+import { type Copse, connect, type MultiOp } from "@copse/client";
 import { readSubtree } from "@copse/client/subtree";
 import { lock, withLock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";
 import type { Page } from "playwright";
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { button, inspect, open, team, useTeamPage, visit } from "../support/team-page.ts";
+import {
+  button,
+  inspect,
+  open,
+  team,
+  useTeamPage,
+  visit,
+  visitValue,
+} from "../support/team-page.ts";
 
 let page: Page;
 let top: string;
@@ -30,7 +38,7 @@ const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
 async function changesBy(confirm: string, outcome: string | RegExp): Promise<string[]> {
   const read = async (): Promise<Map<string, string>> =>
     new Map(
-      (await readSubtree(team.admin, "/config")).map(({ path, stat }) => [
+      (await readSubtree(team.admin, "/")).map(({ path, stat }) => [
         path,
         `${stat.mzxid} ${stat.aversion}`,
       ]),
@@ -131,20 +139,85 @@ it("Restore", async () => {
   expect((await team.admin.get(path)).data).toBe("first");
 });
 
-it("Break lock, also if the waiter finishes at once", async () => {
-  const path = `${top}/lock`;
-  await team.admin.create(path);
-  await lock(team.admin, path);
-  const waiter = withLock(team.admin, path, () => {});
-  await page.goto(`${team.page}/#/locks`);
-  await page.locator(".waiting", { hasText: "1" }).waitFor();
-  await press("Queue");
-  await press("Break lock …");
-  const holder = await page.locator("tr.holds a").textContent();
-  await page.getByRole("button", { name: "Take the lock" }).click();
-  await waiter;
-  await page.locator("copse-queue").waitFor({ state: "detached" });
-  await see(`has lost ${path}/${holder}, and is notified.`);
+it("Save, below its review", async () => {
+  const path = `${top}/limits`;
+  await visitValue(page, path, '{"open": false, "limit": 12}');
+  await page.getByLabel("limit", { exact: true }).fill("500");
+  await page.locator("copse-difference").getByText("500").first().waitFor();
+  expect(await changesBy("Save", "Saved as version 1")).toEqual([`~${path}`]);
+  expect((await team.admin.get(path)).data).toBe('{"open": false, "limit": 500}');
+});
+
+it("Drain, of the last healthy instance", async () => {
+  for (const name of ["pay", "mail"])
+    await team.admin.create(`/services/${name}/a`, `{"url":"http://${name}"}`, { parents: true });
+  await page.goto(`${team.page}/#/services`);
+  await press("Drain http://pay");
+  await inspect(page, "drain-last");
+  const changes = await changesBy("Drain the last healthy instance", "Undrain");
+  expect(changes).toEqual([expect.stringMatching(/^\+\/services\/pay\/drained.*pay$/)]);
+});
+
+describe("what a worker holds", () => {
+  let worker: Copse;
+  beforeEach(async () => {
+    const token = await team.token("root", "admin");
+    worker = await connect(team.url, { token, name: `worker${tops}` });
+    return () => worker.close();
+  });
+
+  /** Returns the znode of the holder that the question names. */
+  async function ask(path: string, action: string): Promise<string> {
+    await page.goto(`${team.page}/#/locks`);
+    await page
+      .locator("tr.lock, li", { hasText: path })
+      .getByRole("button", { name: /^(Queue|Jobs)$/ })
+      .click();
+    await press(action);
+    await see(`worker${tops} may still be working`);
+    await inspect(page, action.split(" ")[0]!);
+    return `${path}/${await page.locator("tr.holds a").textContent()}`;
+  }
+
+  it("Break lock", async () => {
+    await lock(worker, `${top}/other`);
+    await lock(worker, `${top}/from`);
+    const holder = await ask(`${top}/from`, "Break lock …");
+    const changes = await changesBy(`Take the lock from worker${tops}`, `has lost ${holder},`);
+    expect(changes).toEqual([`-${holder}`]);
+  });
+
+  it("Break lock, if the waiter finishes at once", async () => {
+    const path = `${top}/from`;
+    await lock(worker, path);
+    const waiter = withLock(team.admin, path, () => {});
+    const holder = await ask(path, "Break lock …");
+    await page.locator(".waiting", { hasText: "1" }).waitFor();
+    await press(`Take the lock from worker${tops}`);
+    await waiter;
+    await page.locator("copse-queue").waitFor({ state: "detached" });
+    await see(`has lost ${holder}, and is notified.`);
+  });
+
+  it("Free job", async () => {
+    const jobs = workQueue(worker, `${top}/q`);
+    await jobs.put("mail");
+    await jobs.take();
+    const lease = (await ask(`${top}/q`, "Free job …")).replace("/q/", "/q/leases/");
+    const changes = await changesBy(`Take the job from worker${tops}`, `has lost ${lease},`);
+    expect(changes).toEqual([`-${lease}`]);
+  });
+
+  it("End session", async () => {
+    await worker.create(`${top}/own`, null, { ephemeral: true });
+    await team.admin.create(`${top}/other`, null, { ephemeral: true });
+    await page.goto(`${team.page}/#/sessions`);
+    await press(`worker${tops}`);
+    await press("End session …");
+    await inspect(page, "end-session");
+    const outcome = `The session of worker${tops} has ended.`;
+    expect(await changesBy("End it and delete its ephemerals", outcome)).toEqual([`-${top}/own`]);
+  });
 });
 
 describe("failed jobs", () => {

@@ -67,6 +67,19 @@ it("a link lasts a day, leaves the address, and replaces a login only on request
   await context.close();
 });
 
+it("an editor may change the folders that the invitation names, and no others", async () => {
+  await using context = await browser.newContext();
+  const page = await open(context, links.ada);
+  await page.locator('summary[title="ada"]').click();
+  await page.getByRole("button", { name: "Invite a colleague" }).click();
+  const promised = await page.getByRole("option", { name: /^Editor/ }).textContent();
+  await using editor = await connect(url, { token: tokenIn(links.maria) });
+  const changed: string[] = [];
+  for (const top of ["/config", "/app", "/services", "/locks", "/jobs"])
+    if (await editor.create(`${top}/tried`).catch(() => false)) changed.push(top);
+  expect(promised!.match(/\/\w+/g)).toEqual(changed);
+});
+
 it("[A19] a login outlives its link, can't be extended, and is revoked with it", async () => {
   const exchange = (token: string) =>
     fetch(`${home}login.json`, { method: "POST", headers: { "Copse-Invitation": token } });
