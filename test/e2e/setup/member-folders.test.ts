@@ -13,7 +13,7 @@ import { restoreInitSamples } from "../../released/record/init.ts";
 import { CertificateAuthority } from "../../support/certificates.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { run } from "../../support/machine.ts";
-import { copse, freePort, killAll, until } from "../../support/processes.ts";
+import { copse, freePort, killAll, root, until } from "../../support/processes.ts";
 import { copseOffline, serveFolder, startWritten, tokenFrom } from "../../support/written-hub.ts";
 
 const { top: samples } = restoreInitSamples("fb1369bf");
@@ -286,4 +286,38 @@ it("member add copies the key of a second issuer, and forgets the folder of a co
   const steps = add("3", "10.0.0.3:7281").filter((step) => step.includes("to member 2"));
   expect.soft(steps).toEqual([expect.stringContaining("10.0.0.2/copse.json")]);
   expect(textOf(folder, "10.0.0.3/app-key")).toBe(textOf(folder, "app-key"));
+});
+
+it("the guide's member add brings a member back after a restore", async () => {
+  const folder = join(temporaryFolder("restored"), "hub");
+  const [own, backup] = [join(folder, "copse.json"), join(folder, "manual.snap")];
+  const onOwn = async (...args: string[]): Promise<string> => {
+    const { code, out, err } = await copseOffline(...args, "--config", own);
+    expect(code, err).toBe(0);
+    return out;
+  };
+  await copseOffline("init", folder, "--listen", await address());
+  const first = await serveFolder(own);
+  const [peer, listen, hubPeer] = [await address(), await address(), await address()];
+  const places = ["--peer", peer, "--listen", listen, "--hub-peer", hubPeer];
+  const other = /--config (\S+)/.exec(await onOwn("member", "add", "2", ...places))![1]!;
+  const lost = await serveFolder(other);
+  await onOwn("create", "/config/kept", "saved");
+  await onOwn("snapshot", "save", backup);
+  await Promise.all([first.kill9(), lost.kill9()]);
+  for (const one of [own, other]) fs.rmSync(join(one, "../data"), { recursive: true });
+
+  await copseOffline("snapshot", "restore", backup, "--data", join(folder, "data"), "--id", "1");
+  await serveFolder(own, "--found");
+  const line = /^5\. .*`copse (member add .*?)`/m
+    .exec(textOf(root, "apps/docs/operating/backup.md"))![1]!
+    .replace("ID", "2")
+    .replace("HOST:PORT", peer)
+    .replace("$FOLDER", folder);
+  expect(await copseOffline(...line.split(" "))).toMatchObject({ code: 0 });
+  await serveFolder(other);
+  await until(async () => /\n2 +follower +up/.test(await onOwn("member", "list")));
+  const token = await tokenFrom(own, "ed", "editor");
+  const { out } = await copse(`ws://${listen}`, "--token", token, "get", "/config/kept");
+  expect(out).toContain("saved");
 });
