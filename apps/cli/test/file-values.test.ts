@@ -8,6 +8,7 @@ import { expect, it } from "vitest";
 import { hasOracle } from "../../../test/support/missing.ts";
 import { sized } from "../../../test/support/sizes.ts";
 import { contentFor, valueIn } from "../src/folders/file-values.ts";
+import { readYaml } from "../src/folders/yaml-reading.ts";
 
 const suite = join(import.meta.dirname, "../../../../shared/oracles/yaml/cases.ndjson");
 const yaml = { file: "a.yaml", ending: ".yaml" } as const;
@@ -248,4 +249,10 @@ it.each([
   ["", '{"a":1e3,"b":0.0}', "a: 1e3\nb: 0.0\n"],
 ])("exports into %j the spelling of %s", (former, json, wanted) => {
   expect(exported(json, former)).toBe(wanted);
+});
+
+it("refuses YAML with more items than a znode holds, but not a string with as many commas", () => {
+  const list = "-\n".repeat(524_289);
+  expect(() => readYaml(list, "a.yaml")).toThrow("the limit for YAML is 524288 items and keys");
+  expect(readYaml("1,".repeat(600_000), "a.yaml").data).toHaveLength(1_200_002);
 });
