@@ -10,7 +10,8 @@ import { version } from "@copse/protocol/version";
 export function acrossCopies<T>(name: string, own: T): T {
   const host = globalThis as Record<symbol, T>;
   const key = Symbol.for(`copse ${version} ${name}`);
-  // Unlike an assignment, this doesn't throw in a host that has frozen its globals.
-  if (!(key in host)) Reflect.defineProperty(host, key, { value: own });
+  // Unlike an assignment, this doesn't throw in a host that has frozen its globals, and never
+  // replaces an earlier value.
+  Reflect.defineProperty(host, key, { value: own });
   return host[key] ?? own;
 }

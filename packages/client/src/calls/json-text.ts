@@ -5,8 +5,8 @@ import { CopseError } from "../errors.ts";
 export function checkStorable(path: string, value: unknown): void {
   const kind = {}.toString.call(value).slice(8, -1);
   const lost =
-    typeof value === "number" || value instanceof Date
-      ? !Number.isFinite(+value) && `${value}: pass a valid value, or null`
+    kind === "Number" || kind === "Date"
+      ? !Number.isFinite(+(value as number)) && `${value}: pass a valid value, or null`
       : typeof (value as PromiseLike<unknown> | null)?.then === "function"
         ? "a promise: await it first"
         : kind !== "Object" &&
