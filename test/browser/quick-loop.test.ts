@@ -42,7 +42,8 @@ it("the dev server shows a hub in the page, with the client from its sources", a
     const loaded = await page.evaluate(() =>
       performance.getEntriesByType("resource").map(({ name }) => name),
     );
-    expect(loaded.filter((url) => url.includes("/dist/client/"))).toEqual([]);
+    // Vite has a folder of that name, too.
+    expect(loaded.filter((url) => /(?<!\/vite)\/dist\/client\//.test(url))).toEqual([]);
     expect(loaded).toContainEqual(expect.stringContaining("/packages/client/src/index.ts"));
     await browser.close();
   } finally {
