@@ -146,7 +146,8 @@ describe.runIf(isHere)("behind nginx", () => {
       const [source, target] = ["/app/source", `/app/${action}-${op}`];
       const text = await command(0, "export", source).catch(() => largeSource(source));
       expect(text).toMatch(/"counter":4951.*"default":/s);
-      await page.getByRole("link", { name: "Live · 3 of 3 members" }).waitFor();
+      // With all members up, the header may count the many changes of the leader as a problem.
+      await page.getByRole("link", { name: /^Live · (3 of 3 members|1 problem)$/ }).waitFor();
       const own = await ownMember();
       const others = [0, 1, 2].filter((at) => at !== own);
       await page.evaluate((path) => (location.hash = `#/n${path}`), source);
