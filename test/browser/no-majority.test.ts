@@ -45,7 +45,10 @@ it("the page of a member without a quorum shows its data, and can write again wh
   first!.process.child.kill("SIGCONT");
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
-    await page.getByRole("alert").getByText("Members 2 and 3 are down.").waitFor();
+    await page
+      .getByRole("alert")
+      .getByText(/No majority.* Members 2 and 3 are down\./)
+      .waitFor();
     expect(await page.getByText(/majority|quorum/i).count()).toBe(1);
   }
   await late.locator("copse-znode").getByText("known before").waitFor();

@@ -3,7 +3,7 @@
 
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { afterEach, expect, it } from "vitest";
+import { afterEach, beforeAll, expect, it } from "vitest";
 import { aclOnlyRulesFile, openIdentityFile, temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
 import { buildCommit, previousCommit } from "../support/older-build.ts";
@@ -11,6 +11,8 @@ import { command, copse, copseWith, freePort, killAll, Process } from "../suppor
 import { copseOffline, tokenFrom } from "../support/written-hub.ts";
 
 afterEach(killAll);
+// The first file that needs the previous release builds it, which can take minutes.
+beforeAll(() => void buildCommit(previousCommit()), 600_000);
 
 async function serveWith(program: string, flags: string[], env = process.env): Promise<Process> {
   const hub = new Process(process.execPath, [program, "serve", ...flags], { env });
