@@ -33,6 +33,7 @@ const {
 const warmMs = Math.min(1_500, seconds * 300);
 const latenciesMax = 2_000_000;
 const followed = "/bench/n0";
+let beforeSlice = async () => {};
 
 const copse = {
   open: (port, isReader = work === "get") =>
@@ -202,7 +203,8 @@ async function fanOut() {
   const opening = Array.from({ length: connections }, (_, number) =>
     open(ports[number % ports.length]),
   );
-  for (const connection of await Promise.all(opening)) {
+  const followers = await Promise.all(opening);
+  for (const connection of followers) {
     await new Promise((resolve) => {
       connection.onFrame = resolve;
       connection.write(requests.follow(connection.nextId++, followed));
@@ -214,6 +216,18 @@ async function fanOut() {
       if (got >= connections) resolveRound();
     };
   }
+  // A server closes a connection that stays silent, and the round would then never end.
+  const touch = (connection) =>
+    new Promise((resolve) => {
+      const { onFrame } = connection;
+      connection.onFrame = (replies) => {
+        if (replies === 0) return;
+        connection.onFrame = onFrame;
+        resolve();
+      };
+      connection.write(requests.get(connection.nextId++, connection));
+    });
+  if (system === "copse") beforeSlice = () => Promise.all(followers.map(touch));
   return async (until, latencies) => {
     while (performance.now() < until) {
       got = 0;
@@ -230,6 +244,7 @@ async function fanOut() {
 }
 
 async function runSlice(loop, ms) {
+  await beforeSlice();
   const [cpu, own, start] = [serverCpu(), process.cpuUsage(), performance.now()];
   const latencies = [];
   const operations = await loop(start + ms, latencies);
