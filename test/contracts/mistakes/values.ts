@@ -157,6 +157,11 @@ const noData: Row = {
     put("other text over JSON", [stored, "@flags.json"], ["text", "", "other text"]),
     put("null over flags", [flagsWith(50), "null\n"], ["[1]", "", "null"]),
     put("a share in quotes", ["{}", flagsWith("100")], ["{}", "", flagsWith(100)]),
+    put(
+      "a share without its share",
+      [flagsWith(50), '{"a":{"on":1,"off":0}}'],
+      ["{}", "", '{"a":{"on":1,"off":0}}'],
+    ),
     put("a new invalid flag", ["{}", flagsWith(110)], [flagsWith(110), "", flagsWith(110)]),
   ],
   startHub: [testedBy("e2e/setup/start-hub", "rejects invalid options and files")],

@@ -1,6 +1,6 @@
 /** Finds feature flags that programs can't evaluate, by the inspector's rules. */
 import { invalidFlagsIn } from "@copse/analysis/flag-faults";
-import { fieldsOf, flagKindOf, jsonIn } from "@copse/protocol/layouts";
+import { halvedShares, jsonIn } from "@copse/protocol/layouts";
 import type { FolderContent } from "../folders/folder-reading.ts";
 
 const faultsMax = 20;
@@ -32,20 +32,9 @@ export function newFlagFaultsOf(
   after: string | Uint8Array,
 ): readonly string[] {
   const former = new Set(invalidFlagsIn(path, before ?? "").map((fault) => `${path}: ${fault}`));
+  const halved = halvedShares(jsonIn(Buffer.from(after).toString()), jsonIn(before) ?? null);
   return flagFaultsOf(path, after, path, Number.POSITIVE_INFINITY)
     .filter((fault) => !former.has(fault))
-    .concat(halvedSharesOf(path, before, after))
+    .concat(halved.map((fault) => `${path}: ${fault}`))
     .slice(0, faultsMax);
-}
-
-/** A share that loses one of its three keys becomes an object, which programs take for a value. */
-function halvedSharesOf(path: string, before: string | null, after: string | Uint8Array): string[] {
-  const shares = Object.entries(fieldsOf(jsonIn(before))).filter(
-    ([, flag]) => flagKindOf(flag) === "share",
-  );
-  const flags = fieldsOf(shares.length > 0 && jsonIn(Buffer.from(after).toString()));
-  return shares.flatMap(([name]) => {
-    const lost = ["share", "on", "off"].filter((key) => !(key in fieldsOf(flags[name])));
-    return lost.length === 1 ? `${path}: the flag ${name} needs its key ${lost[0]}` : [];
-  });
 }

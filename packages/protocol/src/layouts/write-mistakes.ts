@@ -55,6 +55,19 @@ export function newFlagFaults(flags: unknown, before?: unknown): string[] {
   return faultTextsOf(flags).filter((text) => !former.has(text));
 }
 
+/**
+ * A share that loses one of its three keys becomes an object, which programs take for a value.
+ * Returns a sentence for each such flag.
+ * @param before without it, each object with two of these keys counts
+ */
+export function halvedShares(flags: unknown, before?: unknown): string[] {
+  return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
+    const lost = ["share", "on", "off"].filter((key) => !(key in fieldsOf(flag)));
+    const wasShare = before === undefined || flagKindOf(fieldsOf(before)[name]) === "share";
+    return wasShare && lost.length === 1 ? `the flag ${name} needs its key ${lost[0]}` : [];
+  });
+}
+
 function faultTextsOf(flags: unknown): string[] {
   return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
     const fault = writtenFlagFaultOf(flag);

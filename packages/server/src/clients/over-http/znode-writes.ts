@@ -5,7 +5,13 @@
  * another client is faster, the conditions are judged again.
  */
 import { type ErrorCode, type Refusal, refuse, type ShownData } from "@copse/protocol";
-import { hasFlags, jsonIn, newFlagFaults, replacementMistakes } from "@copse/protocol/layouts";
+import {
+  halvedShares,
+  hasFlags,
+  jsonIn,
+  newFlagFaults,
+  replacementMistakes,
+} from "@copse/protocol/layouts";
 import type { HttpAnswer } from "../http/http-exchange.ts";
 import { validatorOf } from "./conditions.ts";
 import type { InnerClient } from "./inner-client.ts";
@@ -60,14 +66,14 @@ async function mistakeIn(
   const flags = hasFlags(path, value) ? value : undefined;
   const hasNoValue = value === undefined || value === null;
   const mayLoseJson = hasNoValue && !conditions.onlyCreates;
-  if (!mayLoseJson && newFlagFaults(flags).length === 0) return null;
+  if (!mayLoseJson && newFlagFaults(flags).length + halvedShares(value).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
   const read = await client.ask("get", { path });
   const before = read.error === undefined ? valueIn(read.data) : undefined;
   const isJsonLost = read.error === undefined && before !== undefined && hasNoValue;
   const [mistake] = isJsonLost
     ? replacementMistakes(path, read, text)
-    : newFlagFaults(flags, before);
+    : [...newFlagFaults(flags, before), ...halvedShares(value, before ?? null)];
   if (mistake === undefined) return null;
   const words = mistake.slice(0, mistakeUnitsMax);
   return refuse("SCHEMA", `nothing was written: ${words}; ?force stores it`, path);
