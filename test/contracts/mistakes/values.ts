@@ -135,6 +135,10 @@ const noData: Row = {
       await scene.http("PUT", "", "{}");
       return scene.command("set", scene.realPath, flagsWith(share));
     }),
+    gives("a share without on and off", [flagsWith(50), 1], ["{}", 0], async (scene, before) => {
+      await scene.http("PUT", "?force", before);
+      return scene.command("set", scene.realPath, '{"a":{"share":100}}');
+    }),
     gives<unknown>("a merge that removes a share", [null, 1], [0, 0], async (scene, share) => {
       await scene.http("PUT", "", flagsWith(50));
       const [name] = Object.keys(JSON.parse(flagsWith(50)));

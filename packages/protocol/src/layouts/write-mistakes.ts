@@ -56,15 +56,16 @@ export function newFlagFaults(flags: unknown, before?: unknown): string[] {
 }
 
 /**
- * A share that loses one of its three keys becomes an object, which programs take for a value.
- * Returns a sentence for each such flag.
- * @param before without it, each object with two of these keys counts
+ * A share without one of its three keys is an object, which programs take for the flag's value.
+ * Returns a sentence for each flag that has kept `share`, or both of `on` and `off`, but not all.
+ * @param before without it, an object counts even if it was no share
  */
 export function halvedShares(flags: unknown, before?: unknown): string[] {
   return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
-    const lost = ["share", "on", "off"].filter((key) => !(key in fieldsOf(flag)));
+    if (!isFields(flag) || !("share" in flag || ("on" in flag && "off" in flag))) return [];
+    const lost = ["share", "on", "off"].filter((key) => !(key in flag)).join('" and "');
     const wasShare = before === undefined || flagKindOf(fieldsOf(before)[name]) === "share";
-    return wasShare && lost.length === 1 ? `the flag ${name} needs its key ${lost[0]}` : [];
+    return wasShare && lost !== "" ? `the flag ${name} must keep "${lost}"` : [];
   });
 }
 
