@@ -47,7 +47,7 @@ function groups(depth: number): fc.Arbitrary<GeneratedValue> {
   }));
 }
 
-async function act(page: Page, pick: number, choice: number): Promise<void> {
+async function act(page: Page, pick: number, choice: number, hasSchema: boolean): Promise<void> {
   const controls = page
     .locator("copse-form fieldset")
     .locator("input, textarea, select, button:not(.plain)");
@@ -64,8 +64,9 @@ async function act(page: Page, pick: number, choice: number): Promise<void> {
     await control.click();
     if (asksForKey) await page.keyboard.type(`n${pick}\n`);
   } else {
-    const typed =
-      type === "number" ? ["", "-1", "0.05", "50"][choice % 4]! : texts[choice % texts.length]!;
+    // Only a schema can allow an empty number, so without it Save would refuse.
+    const numbers = [hasSchema ? "" : "0", "-1", "0.05", "50"];
+    const typed = type === "number" ? numbers[choice % 4]! : texts[choice % texts.length]!;
     await control.fill(typed.slice(0, -4));
     await page.keyboard.type(typed.slice(-4));
     expect(await page.locator(`[id="${id}"]`).inputValue()).toBe(typed);
@@ -121,9 +122,10 @@ it(`stores what the review lists (seed ${seed})`, async () => {
   let saves = 0;
   for (const [at, [{ schema, value }, actions]] of cases.entries()) {
     const path = `/config/${at}-${at % 3 === 2 ? "flags" : "form"}`;
-    await visitValue(page, path, JSON.stringify(value), at % 3 === 1 ? undefined : schema);
+    const hasSchema = at % 3 !== 1;
+    await visitValue(page, path, JSON.stringify(value), hasSchema ? schema : undefined);
     await page.locator("copse-form fieldset").waitFor();
-    for (const [pick, choice] of actions) await act(page, pick, choice);
+    for (const [pick, choice] of actions) await act(page, pick, choice, hasSchema);
     if ((await page.locator(".review").count()) === 0) continue;
     const reviewed = await asReviewed(page, value);
     expect(JSON.parse((await save(page, path))!), path).toEqual(reviewed);
