@@ -5,7 +5,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { EnsembleProcesses, type MemberProcess } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
@@ -13,6 +13,8 @@ import { bundleCommit, previousCommit } from "../../support/older-build.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
+// These tests start many servers in turn, which can take over a minute on a busy machine.
+vi.setConfig({ testTimeout: 180_000 });
 afterEach(killAll);
 
 const address = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
