@@ -209,7 +209,8 @@ describe("the schemas of a policy", () => {
     let served = 0;
     while (!client.received.some(({ id }) => id === ids[0])) {
       await other.ask({ op: "exists", path });
-      served++;
+      // Reads keep no session, and on a busy machine the check outlasts their timeout.
+      if (++served % 100 === 0) for (const one of [client, other]) await one.ask({ op: "ping" });
     }
     const [refused, long, read, last] = await Promise.all(ids.map((id) => client.reply(id)));
     expect(refused!["error"]).toMatchObject({ code: "SCHEMA", path });
