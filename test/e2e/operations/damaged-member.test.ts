@@ -11,10 +11,11 @@ import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
 import { bundleCommit, previousCommit } from "../../support/older-build.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";
+import { sized } from "../../support/sizes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
 // These tests start many servers in turn, which can take over a minute on a busy machine.
-vi.setConfig({ testTimeout: 180_000 });
+vi.setConfig({ testTimeout: sized(180_000, 600_000) });
 afterEach(killAll);
 
 const address = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
