@@ -30,6 +30,7 @@ export {
   jobSuffix,
   jobSuffixIn,
   suffixParts,
+  tombstonePrefix,
 } from "./layouts/jobs.ts";
 export * from "./layouts/limit-settings.ts";
 export { isNestedTooDeeply } from "./layouts/nesting.ts";

@@ -226,6 +226,7 @@ function execute(tree: Tree, txn: WriteTxn, session: Session, at: number): TxnRe
   }
   const work = new Work(tree, txn.format, txn.budget ?? null, txn.isWorldAdmin === true);
   work.schemas = txn.schemas ?? null;
+  work.guards = txn.guards;
   const result = opOf(write).apply(work, write, { txn, caller, session, at });
   if (isRefusal(result)) {
     if (work.isUnchecked) return overtaken(tree);

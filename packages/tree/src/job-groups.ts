@@ -5,7 +5,8 @@
  * Invariants:
  * - A group's *head* is its job with a lease, or else its oldest job that has had an attempt, or
  *   else its oldest job. That follows from the jobs alone, never from the order of changes.
- * - A head, and any job with a lease, is in the list of its state. The others are in `blocked`.
+ * - The tombstone of a cancelled job counts as a job that comes before all others.
+ * - A head, a tombstone, and any job with a lease, is in its own list. The others are in `blocked`.
  * - A group without jobs takes no memory.
  */
 import { SortedList } from "./collections/sorted-list.ts";
@@ -14,7 +15,7 @@ import type { Znode } from "./znode.ts";
 export type JobList = SortedList<Znode, Znode>;
 
 /** Within a group, jobs are sorted by this first. */
-export const jobRank = { leased: 1, begun: 2, fresh: 3 } as const;
+export const jobRank = { tombstone: 0, leased: 1, begun: 2, fresh: 3 } as const;
 
 interface GroupedJob {
   readonly job: Znode;
@@ -70,7 +71,7 @@ export class JobGroups {
   }
 
   #listBehind({ rank, own }: GroupedJob): JobList {
-    return rank === jobRank.leased ? own : this.blocked;
+    return rank <= jobRank.leased ? own : this.blocked;
   }
 }
 

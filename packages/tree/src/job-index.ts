@@ -14,10 +14,11 @@
 
 import { sequenceSuffix } from "@copse/protocol";
 import { folderName, type JobState, jobPrefix } from "@copse/protocol/internal";
-import { jobSuffixIn, suffixParts } from "@copse/protocol/layouts";
+import { jobSuffixIn, suffixParts, tombstonePrefix } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
 import { txnFormat } from "./formats.ts";
 import { JobGroups, type JobList, jobRank } from "./job-groups.ts";
+import { cancelledJobOf } from "./job-znodes.ts";
 import { jobNotedBy, noteOf } from "./note-znodes.ts";
 import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
@@ -54,6 +55,8 @@ export class QueueJobs {
   readonly #running: JobList = this.#listByPlace();
   /** A worker whose `delayJob` was refused keeps its lease, and writes the error into it. */
   readonly #postponed: JobList = this.#listByPlace();
+  /** These are no jobs, and count in no state. */
+  readonly #tombstones: JobList = this.#listByPlace();
   readonly #timed: readonly JobList[] = [...this.#retrying, this.#scheduled, this.#deferred];
   readonly #untimed: readonly JobList[] = [this.#running, ...this.#free, this.#postponed];
 
@@ -84,7 +87,7 @@ export class QueueJobs {
       this.#deferred.delete(job);
       this.#groups.add({
         job,
-        group: this.#groupOf(job),
+        group: this.#groupOf(job.name),
         rank: jobRank.fresh,
         own: this.#free[0]!,
       });
@@ -159,7 +162,7 @@ export class QueueJobs {
     const { place } = noteOf(job);
     if (place !== undefined) this.#places.set(job, jobPrefix + sequenceSuffix(place));
     if (this.#keyIn(jobSuffixIn(job.name)) !== "") this.#keyed.insert(this.#keyOrderOf(job), job);
-    const [own, group] = [this.#listOf(job, lease), this.#groupOf(job)];
+    const [own, group] = [this.#listOf(job, lease), this.#groupOf(job.name)];
     if (group === "") own.insert(job, job);
     else if (own === this.#scheduled) this.#deferred.insert(job, job);
     else this.#groups.add({ job, group, rank: rankOf(job, lease), own });
@@ -177,6 +180,15 @@ export class QueueJobs {
     this.#dueAt.delete(job);
   }
 
+  /** Call it for a znode in `leases` that has entered the tree, or left it. */
+  updateTombstone(tombstone: Znode): void {
+    const group = this.#groupOf(cancelledJobOf(tombstone));
+    if (group === "") return;
+    this.#groups.remove(tombstone);
+    if (tombstone.parent!.child(tombstone.name) === tombstone)
+      this.#groups.add({ job: tombstone, group, rank: jobRank.tombstone, own: this.#tombstones });
+  }
+
   #keyIn(suffix: string): string {
     return this.usesGroups ? suffixParts(suffix)[0] : suffix;
   }
@@ -186,7 +198,7 @@ export class QueueJobs {
   }
 
   /** Without a group, a key counts as one, so that a replacement waits for the running job. */
-  #groupOf({ name }: Znode): string {
+  #groupOf(name: string): string {
     if (!this.usesGroups) return "";
     const [key, group] = suffixParts(jobSuffixIn(name));
     return group || key;
@@ -282,7 +294,7 @@ export class JobIndex {
     if (known === undefined) return undefined;
     if (known.usesNotes === usesNotes && known.usesGroups === this.usesGroups) return known;
     const folder = top!.child(folderName.jobs)!;
-    this.#queues.set(folder, new QueueJobs(usesNotes, this.usesGroups));
+    this.#begin(folder, usesNotes);
     for (const job of folder.children?.after(null) ?? []) this.update(job);
     return this.of(top);
   }
@@ -294,13 +306,25 @@ export class JobIndex {
     if (name !== folderName.jobs && name !== folderName.leases) return;
     const top = znode.parent!.parent!;
     const folder = top.child(folderName.jobs);
+    if (znode.kind.ttl > 0) this.of(top)?.updateTombstone(znode);
     const present = folder?.child(znode.name);
     const job = znode.parent === folder ? znode : present;
     if (folder === undefined || job === undefined) return;
-    const jobs = this.#queues.get(folder) ?? new QueueJobs(true, this.usesGroups);
-    this.#queues.set(folder, jobs);
+    const jobs = this.#queues.get(folder) ?? this.#begin(folder, true);
     jobs.remove(job);
     if (job === present) jobs.add(job, top.child(folderName.leases)?.child(job.name));
+  }
+
+  /** Tombstones may be older than the folder's first job. */
+  #begin(folder: Znode, usesNotes: boolean): QueueJobs {
+    const jobs = new QueueJobs(usesNotes, this.usesGroups);
+    this.#queues.set(folder, jobs);
+    for (const tombstone of folder
+      .parent!.child(folderName.leases)
+      ?.children?.after(tombstonePrefix) ?? [])
+      if (tombstone.name.startsWith(tombstonePrefix)) jobs.updateTombstone(tombstone);
+      else break;
+    return jobs;
   }
 }
 

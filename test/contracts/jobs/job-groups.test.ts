@@ -77,6 +77,67 @@ describe("J9: a group", () => {
     expect((await next).data).toBe("a2");
   });
 
+  const cancellations = {
+    cancelJob: (copse, path) => cancelJob(copse, "/q", path),
+    delete: (copse, path) => copse.delete(path),
+    "a delete of the folder": (copse) => copse.delete("/q/jobs", { recursive: true }),
+  };
+
+  describe.each(Object.entries(cancellations))("[L27] after %s", (_, cancel) => {
+    it.each([
+      ["another client", { group: "a" }],
+      ["another client", { key: "k" }],
+      ["the worker's client", { group: "a" }],
+    ])("by %s, %o waits for the running function", async (who, options) => {
+      const { hub, copse, jobs, putAll, free } = await queue();
+      const own = who === "another client" ? await hub.connect() : copse;
+      const cleanUp = Promise.withResolvers<void>();
+      const signals: AbortSignal[] = [];
+      const worker = workQueue(own, "/q").work(({ signal }) => {
+        signals.push(signal);
+        return cleanUp.promise;
+      });
+      const path = await jobs.put("old", options);
+      await hub.advance(10);
+      await cancel(copse, path);
+      await jobs.put("new", options);
+      await putAll("b1");
+      await hub.advance(1_000);
+      expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
+      expect(await free()).toEqual(["b1"]);
+      expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 1, running: 1, delayed: 0 });
+      cleanUp.resolve();
+      await hub.advance(10);
+      expect(signals).toHaveLength(2);
+      await worker.close();
+      expect((await copse.children("/q/leases")).children).toHaveLength(1);
+    });
+  });
+
+  it("[L27] goes on after a session timeout if a cancelled job is never closed", async () => {
+    const { hub, copse, jobs, putAll, free } = await queue();
+    const [path] = await putAll("a1", "a2");
+    await workQueue(await hub.connect({ sessionTimeoutMs: 6_000 }), "/q").take();
+    await cancelJob(copse, "/q", path!);
+    await hub.advance(5_900);
+    expect(await free()).toEqual([]);
+    const next = jobs.take();
+    await hub.advance(1_500);
+    expect((await next).data).toBe("a2");
+  });
+
+  it("[L27] has no tombstone after a job without a group, a finished job or a deleted queue", async () => {
+    const { copse, jobs, putAll, takeFree } = await queue();
+    await jobs.put("plain");
+    await putAll("a1", "b1");
+    const [plain, a1] = await takeFree();
+    await cancelJob(copse, "/q", plain!.path);
+    await a1!.done();
+    expect((await copse.children("/q/leases")).children).toEqual(["job-0000000002@+b"]);
+    await copse.delete("/q", { recursive: true });
+    expect(await copse.exists("/q")).toBeNull();
+  });
+
   it("repeats the job of a crashed worker first", async () => {
     const { hub, putAll, free } = await queue();
     await putAll("a1", "a2");
@@ -193,6 +254,18 @@ describe("the hub", () => {
     const loaded = loader.finish();
     expect(digestOf(loaded)).toBe(digestOf(hub.member.tree));
     expect(loaded.jobs.sorted(loaded.find("/q"), 24)!.next(loaded.time)).toBeUndefined();
+  });
+
+  it("[L27] keeps a tombstone in a snapshot", async () => {
+    const hub = await new RecordedMember().withClients({});
+    const cancel = { op: "delete", path: "/q/jobs/job-0000000000@+a" };
+    await hub.call(1, put, { op: "takeJob", path: "/q" }, cancel, put);
+    const [writer, loader] = [new SnapshotWriter(hub.member.tree), new SnapshotLoader()];
+    for (let piece = writer.piece(65_536); piece !== null; piece = writer.piece(65_536))
+      loader.add(piece);
+    const loaded = loader.finish();
+    const jobs = loaded.jobs.of(loaded.find("/q"))!;
+    expect([jobs.count("waiting", loaded.time), jobs.next(loaded.time)]).toEqual([1, undefined]);
   });
 });
 

@@ -2,6 +2,8 @@
 import { countIn, fieldsOf } from "./fields.ts";
 
 export const jobPrefix = "job-";
+/** With a cancelled job's name, the znode in `leases` that holds up the job's group (L27). */
+export const tombstonePrefix = "cancelled-";
 /** The child of a failed job. */
 export const jobErrorName = "error";
 
