@@ -140,7 +140,7 @@ it("merges again during a conflict, and saves no repeated key and no new invalid
   await write(textWith(1, 5, 150));
   await expectRefused("The flag “cart” is invalid: its share must be from 0 to 100.");
   await write(textWith(1, 5).replace('"share": 10,', ""));
-  await expectRefused('The flag cart must keep "share".');
+  await expectRefused('Flag cart must keep a valid "share".');
   await write(textWith(1, 5));
   expect(await save(page, "/config/again")).toBe(textWith(1, 5));
 });

@@ -77,6 +77,20 @@ const noData: Row = {
     refuses("set of a share in quotes", "without quotes", ["100", 100], ({ copse }, share) =>
       copse.set(Flags, { a: shareOf(share) }),
     ),
+    gives<unknown>(
+      "an update that halves a share",
+      [{ share: 50 }, 'flag a must keep a valid "on" and "off"'],
+      [{ text: "Sale" }, "written"],
+      async ({ copse }, a) => {
+        await copse.set(Flags, { a: shareOf(10) });
+        return copse
+          .update(Flags, () => ({ a }))
+          .then(
+            () => "written",
+            ({ message }) => /flag a.*"/.exec(message)?.[0],
+          );
+      },
+    ),
     refuses("an update to no share", "must be a number", [undefined, 0], ({ copse }, share) =>
       copse.update(Flags, () => ({ a: shareOf(share) })),
     ),

@@ -411,6 +411,21 @@ describe("a flag that was switched off in the inspector", () => {
     },
   });
 
+  it.each([
+    [share(10), '{"share":50}', '"on" and "off"'],
+    [share(10), '{"shar":50,"on":true,"off":false}', '"share"'],
+    [JSON.stringify(off(10)), '{"variants":{"on":true}}', '"defaultVariant"'],
+  ])("is not halved by an apply: %s to %s", async (before, after, lost) => {
+    const { repository, to, apply } = await deployed({ "flags.json": before });
+    repository.commit({ "flags.json": `{"cart":${after}}` });
+    for (const run of [await apply("--dry-run"), await apply()])
+      expect(run).toMatchObject({ code: 4, err: expect.stringContaining(`a valid ${lost}.`) });
+    expect(JSON.parse((await dataAt(`${to}/flags`))!)).toEqual(JSON.parse(before));
+    // The advice of the message.
+    await admin.set(`${to}/flags`, `{"cart":${after}}`);
+    expect((await apply()).code).toBe(0);
+  });
+
   it("stays off with keep and gets the new share, and a plain false accepts it", async () => {
     const { repository, to, apply } = await deployed({ "flags.json": share(10) });
     await admin.set(`${to}/flags`, JSON.stringify(off(10)));

@@ -7,6 +7,7 @@
  * Invariant: the applied commit moves back or aside only with `--force` or `--on-drift overwrite`.
  */
 import { absolutePath } from "@copse/client/path";
+import { halvedFlags, jsonIn } from "@copse/protocol/layouts";
 import { HeldError, UsageError } from "../exit-code.ts";
 import {
   type AppliedCommit,
@@ -17,6 +18,7 @@ import {
   recordPathOf,
 } from "../folders/applied-commit.ts";
 import {
+  type ComparedFolder,
   type Drift,
   driftOf,
   keepingDrift,
@@ -53,7 +55,11 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
   const wanted = onDrift === "keep" ? keepingDrift(compared, drifted) : compared.wanted;
   const touched = touchedOf({ ...compared, wanted });
   const deleted = new Set(touched.filter((path) => !wanted.has(path)));
-  const held = foreign ?? (dryRun ? null : outdated) ?? whyDrifted(drifted, facts, flags);
+  const held =
+    foreign ??
+    (dryRun ? null : outdated) ??
+    whyDrifted(drifted, facts, flags) ??
+    whyHalved({ ...compared, wanted }, touched);
   const isEmpty = [...compared.values.values()].every((given) => given === null);
   let refusal: Error | null = held === null ? null : new HeldError(`nothing was applied${held}`);
   if (isEmpty && deleted.size > 0 && flags.allowEmpty !== true)
@@ -78,7 +84,7 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
   return { notes, refusal, outdated, wanted, hasDrift: drifted.length > 0, isMixed, record };
 }
 
-/** This result, like those of the next two functions, continues "nothing was applied". */
+/** This result, like those of the next three functions, continues "nothing was applied". */
 function whyForeign(
   { applied, checkout, nested, folder }: ApplyFacts,
   { to, deployed }: ApplyFlags,
@@ -114,6 +120,20 @@ function whyDrifted(
   if (dryRun === true && applied === null && checkout !== null)
     return `. The hub has no applied commit for ${to} yet, so your own changes may look like drift. Apply your main branch once with a deployer's token, and run this again`;
   return `. Commit ${countOf(drifted)} (by hand, or with copse export ${shellWord(to)} --dir ${shellWord(folder)}, which overwrites your unapplied commits), or pass --on-drift overwrite or keep`;
+}
+
+function whyHalved(
+  { to, present, wanted }: ComparedFolder,
+  touched: readonly string[],
+): string | null {
+  for (const path of touched) {
+    const [before, after] = [present.get(path)?.data, wanted.get(path)?.data];
+    if (typeof before !== "string" || typeof after !== "string") continue;
+    const [fault] = halvedFlags(jsonIn(after), jsonIn(before) ?? null);
+    if (fault !== undefined)
+      return `. In ${absolutePath(to, path)}, ${fault}. To make it an object, give it another name, or first store the value with copse set --force`;
+  }
+  return null;
 }
 
 function recordAfter(

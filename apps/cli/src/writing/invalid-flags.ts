@@ -1,6 +1,6 @@
 /** Finds feature flags that programs can't evaluate, by the inspector's rules. */
 import { invalidFlagsIn } from "@copse/analysis/flag-faults";
-import { halvedShares, jsonIn } from "@copse/protocol/layouts";
+import { halvedFlags, jsonIn } from "@copse/protocol/layouts";
 import type { FolderContent } from "../folders/folder-reading.ts";
 
 const faultsMax = 20;
@@ -32,7 +32,7 @@ export function newFlagFaultsOf(
   after: string | Uint8Array,
 ): readonly string[] {
   const former = new Set(invalidFlagsIn(path, before ?? "").map((fault) => `${path}: ${fault}`));
-  const halved = halvedShares(jsonIn(Buffer.from(after).toString()), jsonIn(before) ?? null);
+  const halved = halvedFlags(jsonIn(Buffer.from(after).toString()), jsonIn(before) ?? null);
   return flagFaultsOf(path, after, path, Number.POSITIVE_INFINITY)
     .filter((fault) => !former.has(fault))
     .concat(halved.map((fault) => `${path}: ${fault}`))

@@ -14,7 +14,7 @@ import {
 } from "@copse/analysis/json-text";
 import { markerLinesOf } from "@copse/analysis/line-merge";
 import { repeatedKeysIn } from "@copse/analysis/repeated-keys";
-import { halvedShares } from "@copse/protocol/layouts";
+import { halvedFlags } from "@copse/protocol/layouts";
 import type { Edit } from "../model/edit.ts";
 import { flagKindOf, isFields, type JsonFields, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import type { DraftViolation } from "./draft-check.ts";
@@ -48,7 +48,7 @@ function newRepetitionIn({ base, text, ownMarkers }: Edit): string | undefined {
 function newInvalidFlagIn({ path, base, text }: Edit): string | undefined {
   const saved = invalidFlagsIn(path, base);
   const invalid = invalidFlagsIn(path, text).find((fault) => !saved.includes(fault));
-  return invalid ?? halvedShares(parsed(text), parsed(base) ?? null)[0];
+  return invalid ?? halvedFlags(parsed(text), parsed(base) ?? null)[0];
 }
 
 /** The line of a marker that a merge has left, or null. */

@@ -45,35 +45,54 @@ export function hasFlags(path: string, value: unknown): boolean {
 
 /** Readers take a share of `"100"` for an object flag's value, so only a write refuses it. */
 export function writtenFlagFaultOf(flag: unknown): FlagFault | null {
-  const isMistyped = flagKindOf(flag) === null && hasAllKeysOfShare(flag);
-  return isMistyped ? { kind: "shareType" } : flagFaultOf(flag);
+  return hasAllKeysOfShare(flag) && !flagKindOf(flag) ? { kind: "shareType" } : flagFaultOf(flag);
 }
 
 /** Returns a sentence for each fault that `flags` has and `before` lacks. */
 export function newFlagFaults(flags: unknown, before?: unknown): string[] {
-  const former = new Set(faultTextsOf(before));
-  return faultTextsOf(flags).filter((text) => !former.has(text));
+  return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
+    const former = fieldsOf(before)[name];
+    const text = faultTextOf(name, flag) ?? halvedFlagText(name, flag, flagKindOf(former));
+    return text && text !== faultTextOf(name, former) ? text : [];
+  });
 }
 
 /**
- * A share without one of its three keys is an object, which programs take for the flag's value.
- * Returns a sentence for each flag that has kept `share`, or both of `on` and `off`, but not all.
- * @param before without it, an object counts even if it was no share
+ * Returns a sentence for each flag that has lost a part of its definition.
+ * @param before without it, an object counts even if it was no definition
  */
-export function halvedShares(flags: unknown, before?: unknown): string[] {
+export function halvedFlags(flags: unknown, before?: unknown): string[] {
   return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
-    if (!isFields(flag) || !("share" in flag || ("on" in flag && "off" in flag))) return [];
-    const lost = ["share", "on", "off"].filter((key) => !(key in flag)).join('" and "');
-    const wasShare = before === undefined || flagKindOf(fieldsOf(before)[name]) === "share";
-    return wasShare && lost !== "" ? `the flag ${name} must keep "${lost}"` : [];
+    // `newFlagFaults` has the better sentence for a share in quotes.
+    if (hasAllKeysOfShare(flag)) return [];
+    const text =
+      before === undefined
+        ? (halvedFlagText(name, flag, "share") ?? halvedFlagText(name, flag, "variants"))
+        : halvedFlagText(name, flag, flagKindOf(fieldsOf(before)[name]));
+    return text ?? [];
   });
 }
 
-function faultTextsOf(flags: unknown): string[] {
-  return Object.entries(fieldsOf(flags)).flatMap(([name, flag]) => {
-    const fault = writtenFlagFaultOf(flag);
-    return fault === null ? [] : flagFaultText(name, flag, fault);
-  });
+/**
+ * With a key missing or misspelt, a definition would pass for the value of an object flag. It
+ * counts as halved if it has kept its first key, or lost only one.
+ * @param kind of its former definition
+ */
+export function halvedFlagText(
+  name: string,
+  flag: unknown,
+  kind: ReturnType<typeof flagKindOf>,
+): string | undefined {
+  if (!kind || flagKindOf(flag)) return undefined;
+  const keys = kind === "share" ? [kind, "on", "off"] : [kind, "defaultVariant"];
+  const lost = keys.filter((key) => !(key in fieldsOf(flag)));
+  if (lost[1] && lost[0] === kind) return undefined;
+  return `flag ${name} must keep a valid "${(lost[0] ? lost : keys).join('" and "')}"`;
+}
+
+function faultTextOf(name: string, flag: unknown): string | null {
+  const fault = writtenFlagFaultOf(flag);
+  return fault && flagFaultText(name, flag, fault);
 }
 
 function hasAllKeysOfShare(flag: unknown): boolean {

@@ -6,7 +6,7 @@
  */
 import { type ErrorCode, type Refusal, refuse, type ShownData } from "@copse/protocol";
 import {
-  halvedShares,
+  halvedFlags,
   hasFlags,
   jsonIn,
   newFlagFaults,
@@ -66,14 +66,14 @@ async function mistakeIn(
   const flags = hasFlags(path, value) ? value : undefined;
   const hasNoValue = value === undefined || value === null;
   const mayLoseJson = hasNoValue && !conditions.onlyCreates;
-  if (!mayLoseJson && newFlagFaults(flags).length + halvedShares(value).length === 0) return null;
+  if (!mayLoseJson && newFlagFaults(flags).length + halvedFlags(value).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
   const read = await client.ask("get", { path });
   const before = read.error === undefined ? valueIn(read.data) : undefined;
   const isJsonLost = read.error === undefined && before !== undefined && hasNoValue;
   const [mistake] = isJsonLost
     ? replacementMistakes(path, read, text)
-    : [...newFlagFaults(flags, before), ...halvedShares(value, before ?? null)];
+    : [...newFlagFaults(flags, before), ...halvedFlags(value, before ?? null)];
   if (mistake === undefined) return null;
   const words = mistake.slice(0, mistakeUnitsMax);
   return refuse("SCHEMA", `nothing was written: ${words}; ?force stores it`, path);
