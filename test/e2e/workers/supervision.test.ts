@@ -114,6 +114,15 @@ it.each([0, 1])("a leader's script that exits with %i leaves no worker", async (
   expect([await wrapper.exited, living()]).toEqual([code, []]);
 });
 
+it("a leader that is stopped leaves no worker that has detached itself", async () => {
+  const script = "(setsid sh -c 'echo $$ ready; exec sleep 100 >/dev/null 2>&1' &); sleep 100";
+  const { wrapper, living } = await wrap("elect /detached", script);
+  expect(living()).toHaveLength(1);
+  wrapper.child.kill("SIGTERM");
+  await wrapper.exited;
+  expect(living()).toEqual([]);
+});
+
 it("a killed command's child ends, although it has an environment of its own", async () => {
   const script = "env -i sleep 100 >/dev/null 2>&1 & sleep 2; echo $! ready; kill -9 $$";
   const { wrapper, living } = await wrap("lock /own-environment", script);

@@ -129,6 +129,11 @@ class CommandEnding {
       if (this.#signalled === null) return code;
       await this.#signalled;
       await this.#family.ended(() => this.#family.terminateOthers());
+      if (leavesNothing) {
+        // Only now, because the program may stop its daemons itself.
+        this.#family.force(this.#graceMs);
+        await this.#family.ended();
+      }
       return code;
     } finally {
       this.#isOver = true;
