@@ -174,11 +174,11 @@ it("a page connects if its user blocks cookies", async () => {
 });
 
 /** Returns a function that opens a tab, which logs in and shows `/mine` as its title. */
-async function tabsOf(own: Hub, user: string) {
+async function tabsOf(own: Hub, user: string, options = "{ auth }") {
   const page = await serveModulePage(`
     import { connectShared } from "copse/client/tabs";
     const auth = () => [{ scheme: "digest", credential: location.hash.slice(1) + ":secret" }];
-    window.copse = await connectShared(${JSON.stringify(own.url)}, { user: "${user}", auth });
+    window.copse = await connectShared(${JSON.stringify(own.url)}, { user: "${user}", ...${options} });
     copse.store("/mine", { initial: "nothing" }).subscribe((text) => (document.title = text));
   `);
   const context = await browser.newContext();
@@ -221,4 +221,36 @@ it("tabs with a blank user share no connection", async () => {
   const read = "copse.get('/mine').then(({ data }) => data, ({ code }) => code)";
   expect(await ann.evaluate(read)).toBe("private");
   expect(await bob.evaluate(read)).toBe("NO_AUTH");
+});
+
+it("a later login of a tab without a user stays in that tab", async () => {
+  const own = await annsHub();
+  onTestFinished(own.destroy);
+  const openTab = await tabsOf(own, "", "{}");
+  const [ann, other] = [await openTab(""), await openTab("")];
+  await ann.evaluate("copse.auth({ scheme: 'digest', credential: 'ann:secret' })");
+  await expect.poll(() => ann.title()).toBe("private");
+  const read = "copse.get('/mine').then(({ data }) => data, ({ code }) => code)";
+  for (const tab of [other, await openTab("")]) expect(await tab.evaluate(read)).toBe("NO_AUTH");
+});
+
+it("[Y27] a logout reaches a tab that is still connecting", async () => {
+  const own = await annsHub();
+  onTestFinished(own.destroy);
+  const late = `{ auth: async () => {
+    if (location.search) await new Promise((resolve) => (window.proceed = resolve));
+    return auth();
+  } }`;
+  const openTab = await tabsOf(own, "ann", late);
+  const [one, other] = [await openTab("ann"), await openTab("ann")];
+  await other.goto(other.url().replace("#", "?late#"), { waitUntil: "commit" });
+  await other.waitForFunction("window.proceed");
+  // A page's channels get a message in the order of their creation.
+  await other.evaluate(`{
+    const name = "copse " + JSON.stringify([${JSON.stringify(own.url)}, "ann"]) + " logout";
+    new BroadcastChannel(name).onmessage = () => proceed();
+  }`);
+  await one.evaluate("copse.logout()");
+  await other.waitForFunction("window.copse?.store");
+  expect(await other.evaluate("copse.get('/mine').catch(({ code }) => code)")).toBe("NO_AUTH");
 });

@@ -1,7 +1,7 @@
 /** One connection for all tabs of a page, owned by a SharedWorker or a tab. */
 import { isBlankId } from "./calls/arguments.ts";
 import type { Copse } from "./client.ts";
-import { connect } from "./connect.ts";
+import { connect, open, whenConnected } from "./connect.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
 import { serveTabs } from "./tabs/serving.ts";
 import { tabTransport } from "./tabs/tab-transport.ts";
@@ -13,8 +13,8 @@ const workerMsMax = 1_000;
 /** The options of `connectShared`. */
 export interface SharedOptions extends Omit<ConnectOptions, "readOnly" | "ports"> {
   /**
-   * The id of the logged-in user, whose tabs share a connection and a logout. With `auth` or
-   * `token`, a tab without it has a connection of its own.
+   * The id of the logged-in user, whose tabs share a connection and a logout. Without it, a tab
+   * that logs in has a connection of its own.
    */
   readonly user?: string;
 }
@@ -32,24 +32,26 @@ export async function connectShared(
   urls: string | readonly string[],
   { user, ...options }: SharedOptions = {},
 ): Promise<Copse> {
-  const isKnown = !(options.auth || options.token) || !isBlankId(user);
-  if (!isKnown || !(await mayShare())) return connect(urls, { ...options, readOnly: true });
+  const hasUser = !isBlankId(user);
+  if ((!hasUser && (options.auth || options.token)) || !(await mayShare()))
+    return connect(urls, { ...options, readOnly: true });
   const name = `copse ${JSON.stringify([urls, user])}`;
   if (!served.has(name)) {
     served.add(name);
     void workerServes(name).then(() => serveTabs(name, hostPorts.transport));
   }
-  const ports = { ...hostPorts, transport: tabTransport(name, hostPorts.transport) };
-  const copse = await connect(urls, { ...options, readOnly: true, ports });
-  shareLogouts(copse, name);
-  return copse;
+  const ports = { ...hostPorts, transport: tabTransport(name, hostPorts.transport, hasUser) };
+  const copse = open(urls, { ...options, readOnly: true, ports });
+  // Before the wait, or a tab that missed a logout would log in when the hub returns.
+  if (hasUser) shareLogouts(copse, name);
+  return whenConnected(copse, options);
 }
 
 /** The relay tells only the tabs that it serves, and none while the hub is unreachable. */
 function shareLogouts(copse: Copse, name: string): void {
   const channel = new BroadcastChannel(`${name} logout`);
   const tell = (): void => channel.postMessage(null);
-  channel.onmessage = () => copse.dispatchEvent(new Event("logout in another tab"));
+  channel.onmessage = () => copse.dispatchEvent(new Event("tab logout"));
   copse.addEventListener("logout", tell);
   copse.onState((state) => {
     if (state !== "closed") return;

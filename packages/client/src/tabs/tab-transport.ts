@@ -6,11 +6,14 @@ import { type HolderMessage, lockOf, type TabMessage } from "./serving.ts";
 /** A tab that hangs can't be replaced until it ends. */
 const answerMsMax = 4_000;
 
-/** @param own connects this tab alone when no other answers, or after its logout */
-export function tabTransport(name: string, own: Transport): Transport {
-  let isLoggedOut = false;
+/**
+ * @param own connects this tab alone when no other answers, or after its logout
+ * @param hasUser if false, the tab goes alone to log in, because the others are anyone's
+ */
+export function tabTransport(name: string, own: Transport, hasUser: boolean): Transport {
+  let staysAlone = false;
   return (url, events) => {
-    if (isLoggedOut) return own(url, events);
+    if (staysAlone) return own(url, events);
     const tab = crypto.randomUUID();
     const channel = new BroadcastChannel(name);
     let isOpen = false;
@@ -33,7 +36,7 @@ export function tabTransport(name: string, own: Transport): Transport {
     };
     const reportClose = (code: number, reason: string): void => {
       end();
-      isLoggedOut = code === aloneCode;
+      staysAlone = code === aloneCode;
       events.closed(code, reason);
     };
     channel.onmessage = ({ data }: MessageEvent<TabMessage | HolderMessage>) => {
@@ -54,7 +57,13 @@ export function tabTransport(name: string, own: Transport): Transport {
       });
     });
     return {
-      send: (text) => (alone === null ? post({ from: tab, text }) : alone.send(text)),
+      send: (text) => {
+        if (alone !== null) return alone.send(text);
+        if (hasUser || !logsIn(text)) return post({ from: tab, text });
+        post({ from: tab });
+        end();
+        queueMicrotask(() => reportClose(aloneCode, "this tab logs in"));
+      },
       close: () => {
         post({ from: tab });
         end();
@@ -62,4 +71,9 @@ export function tabTransport(name: string, own: Transport): Transport {
       },
     };
   };
+}
+
+function logsIn(frame: string): boolean {
+  const messages: { op?: string; auth?: unknown }[] = [JSON.parse(frame)].flat();
+  return messages.some(({ op, auth }) => op === "auth" || auth);
 }
