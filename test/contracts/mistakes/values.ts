@@ -164,6 +164,10 @@ const noData: Row = {
       );
     }),
     testedBy("e2e/command/refused-mistakes", "refuses a zxid at which the znode didn't exist"),
+    gives("a list over flags", ["[]", 1], ["{}", 0], async (scene, data) => {
+      await scene.http("PUT", "", flagsWith(50));
+      return scene.command("set", scene.realPath, data);
+    }),
     gives("an empty value", ["", 1], ["{}", 0], async (scene, data) => {
       await scene.http("PUT", "", stored);
       return scene.command("set", scene.realPath, data);
@@ -174,6 +178,17 @@ const noData: Row = {
     put("an empty body over one flag", ["true", ""], ["a banner", "", ""]),
     put("other text over JSON", [stored, "@flags.json"], ["text", "", "other text"]),
     put("null over flags", [flagsWith(50), "null\n"], ["[1]", "", "null"]),
+    put(
+      "flags encoded twice",
+      [flagsWith(50), JSON.stringify(flagsWith(1))],
+      ["[1]", "", '"text"'],
+    ),
+    gives<readonly string[]>(
+      "[N4] text over JSON with a byte-order mark",
+      [[`\ufeff${stored}`, "", "text"], { status: 422, data: stored }],
+      [["\ufefftext", "", "other text"], { status: 200, data: "other text" }],
+      putOver,
+    ),
     put("a share in quotes", ["{}", flagsWith("100")], ["{}", "", flagsWith(100)]),
     put(
       "a share without its share",

@@ -23,10 +23,10 @@ export function replacementMistakes(
 ): string[] {
   if (text?.trim() === "" && dataLength > 0 && data?.trim() !== "")
     return [`the new value is empty, and ${path} has ${dataLength} bytes`];
-  const held = /^\s*[[{]/.test(data ?? "") ? jsonIn(data) : undefined;
+  const held = /^\s*[[{]/.test(data ?? "") ? jsonIn(data!.trim()) : undefined;
   const value = jsonIn(text);
-  if (value === null && hasFlags(path, held))
-    return [`${path} holds flags, and the new value is null`];
+  if (value !== undefined && !isFields(value) && hasFlags(path, held))
+    return [`${path} holds flags, and the new value is no object`];
   return held !== undefined && value === undefined
     ? [`${path} holds JSON, and the new value is not JSON`]
     : [];

@@ -8,6 +8,7 @@ import { type ErrorCode, type Refusal, refuse, type ShownData } from "@copse/pro
 import {
   halvedFlags,
   hasFlags,
+  isFields,
   jsonIn,
   newFlagFaults,
   replacementMistakes,
@@ -64,13 +65,13 @@ async function mistakeIn(
 ): Promise<Refusal | null> {
   const value = valueIn(text);
   const flags = hasFlags(path, value) ? value : undefined;
-  const hasNoValue = value === undefined || value === null;
-  const mayLoseJson = hasNoValue && !conditions.onlyCreates;
+  const isNoObject = !isFields(value);
+  const mayLoseJson = isNoObject && !conditions.onlyCreates;
   if (!mayLoseJson && newFlagFaults(flags).length + halvedFlags(value).length === 0) return null;
   // The write reports a missing znode and a lack of rights. A client may write without reading.
   const read = await client.ask("get", { path });
   const before = read.error === undefined ? valueIn(read.data) : undefined;
-  const isJsonLost = read.error === undefined && before !== undefined && hasNoValue;
+  const isJsonLost = read.error === undefined && before !== undefined && isNoObject;
   const [mistake] = isJsonLost
     ? replacementMistakes(path, read, text)
     : [...newFlagFaults(flags, before), ...halvedFlags(value, before ?? null)];
