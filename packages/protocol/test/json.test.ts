@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { jsonArray, jsonObject } from "../src/text/json.ts";
+import { arrayOf, jsonObject } from "../src/text/json.ts";
 
 describe("JSON that is joined from parts", () => {
   it("equals the JSON of the whole object", () => {
-    expect(jsonArray([])).toBe("[]");
-    expect(jsonArray(['{"a":1}', 2, "null"])).toBe('[{"a":1},2,null]');
+    expect(arrayOf([])).toBe("[]");
+    expect(arrayOf(['{"a":1}', 2, "null"])).toBe('[{"a":1},2,null]');
     expect(jsonObject({ n: 1, absent: undefined }, { frame: "[2]", more: '"x"' })).toBe(
       JSON.stringify({ n: 1, frame: [2], more: "x" }),
     );

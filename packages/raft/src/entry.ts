@@ -144,7 +144,3 @@ export function endWithin(
   }
   return end;
 }
-
-export function limitSize(entries: readonly Entry[], bytesMax: number): readonly Entry[] {
-  return entries.slice(0, endWithin(entries, 0, entries.length, bytesMax));
-}

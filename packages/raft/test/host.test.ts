@@ -1,6 +1,6 @@
 /** What a member promises to its host: each Ready, the results of `step`, and broken invariants. */
 import { describe, expect, it } from "vitest";
-import { limitSize, sizeOf } from "../src/entry.ts";
+import { endWithin, sizeOf } from "../src/entry.ts";
 import {
   emptyConfiguration,
   type MessageKind,
@@ -273,7 +273,7 @@ describe("an entry", () => {
 
   it("is left out if it exceeds a limit, unless it is the first", () => {
     const entries = [entryAt(1, 1), entryAt(2, 1)];
-    expect([0, 11, 12].map((bytes) => limitSize(entries, bytes).length)).toEqual([1, 1, 2]);
+    expect([0, 11, 12].map((bytes) => endWithin(entries, 0, 2, bytes))).toEqual([1, 1, 2]);
   });
 
   it("may have its payload in parts", () => {

@@ -1,5 +1,6 @@
 /** Jobs of one group run one at a time, and a put may keep or replace a job. On simulated time. */
 import { format } from "node:util";
+import type { Copse } from "@copse/client";
 import { carrySubtree, writeSubtree } from "@copse/client/subtree";
 import { cancelJob, countJobs, type Job, retryJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
@@ -77,7 +78,7 @@ describe("J9: a group", () => {
     expect((await next).data).toBe("a2");
   });
 
-  const cancellations = {
+  const cancellations: Record<string, (copse: Copse, path: string) => Promise<unknown>> = {
     cancelJob: (copse, path) => cancelJob(copse, "/q", path),
     delete: (copse, path) => copse.delete(path),
     "a delete of the folder": (copse) => copse.delete("/q/jobs", { recursive: true }),

@@ -84,7 +84,7 @@ const noData: Row = {
       async ({ copse }, a) => {
         await copse.set(Flags, { a: shareOf(10) });
         return copse
-          .update(Flags, () => ({ a }))
+          .update(Flags, () => ({ a: a as never }))
           .then(
             () => "written",
             ({ message }) => /flag a.*"/.exec(message)?.[0],

@@ -56,12 +56,6 @@ export function decodeIdentityWrite(
   }
 }
 
-export function isIdentityWrite<W extends { readonly op: string }>(
-  write: W,
-): write is W & IdentityWrite {
-  return write.op === "logout" || write.op === "revoke" || write.op === "endSession";
-}
-
 export function encodeIdentityWrite(write: IdentityWrite): string {
   if (write.op !== "revoke") return JSON.stringify(write);
   const { op, identity, before, keepsSessions } = write;

@@ -3,10 +3,6 @@ import { nestedLiteral } from "./literal.ts";
 import { hasBytes, JoinedPieces, type Piece } from "./long-text.ts";
 import { literalIn, type Value } from "./value.ts";
 
-export function jsonArray(items: readonly (Piece | number)[]): string {
-  return `[${items.join(",")}]`;
-}
-
 /**
  * @param members are encoded by `JSON.stringify`; the values of `texts` are JSON already.
  * @example jsonObject({ n: 1 }, { frame: "[2]" }) // {"n":1,"frame":[2]}
@@ -23,7 +19,7 @@ function isBytes(item: JsonPiece): item is Piece {
   return typeof item === "object" && hasBytes(item);
 }
 
-/** `jsonArray` in which bytes stay bytes. */
+/** A JSON array in which bytes stay bytes. */
 export function arrayOf(items: readonly JsonPiece[]): Piece {
   if (!items.some(isBytes)) return `[${items.join(",")}]`;
   const array = new JoinedPieces();

@@ -10,7 +10,6 @@
 import {
   type Identity,
   identityText,
-  type Permission,
   parentOf,
   type SingleWrite,
   type Write,
@@ -82,10 +81,6 @@ function newestUser(identities: readonly Identity[]): readonly Identity[] {
   return newest === undefined
     ? []
     : identities.filter(({ id }) => id.split(":", 1)[0] === newest.id.split(":", 1)[0]);
-}
-
-export function permissionOf(write: Write | Authenticate): Permission {
-  return opOf(write).permission;
 }
 
 function grantedTo(
