@@ -1,4 +1,4 @@
-/** Restarts, backups and upgrades of a hub with a long past. */
+/** Restarts, backups and upgrades of a hub with a long past. A restart must fit in a session. */
 // @module-tag ci
 
 import { readdirSync, truncateSync } from "node:fs";
