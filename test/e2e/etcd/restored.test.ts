@@ -39,7 +39,7 @@ async function newHub() {
     await using client = await connect(`ws://${listen}`, { token });
     return (await lock(client, "/locks/a")).token;
   };
-  return { etcd, top, config, place, start, serve, refusal, fencingToken };
+  return { etcd, top, config, listen, place, start, serve, refusal, fencingToken };
 }
 
 async function stop(member: Process): Promise<void> {
@@ -48,6 +48,35 @@ async function stop(member: Process): Promise<void> {
 }
 
 describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
+  it("shows no past state while it reads its log", async () => {
+    const { config, listen, start, serve } = await newHub();
+    const [ann, eve] = [
+      await tokenFrom(config, "ann", "admin"),
+      await tokenFrom(config, "eve", "editor"),
+    ];
+    const first = await serve();
+    {
+      await using admin = await connect(`ws://${listen}`, { token: ann });
+      await admin.create("/config/a", "old");
+      for (let at = 0; at < 1_000; at++) await admin.set("/config/a", "old");
+      await admin.set("/config/a", "new");
+    }
+    expect((await copseOffline("revoke", "eve", "--config", config)).code).toBe(0);
+    await stop(first);
+    start();
+    /** The first answer that is no "try again". */
+    const answerTo = async (headers: Record<string, string>) => {
+      for (;;) {
+        const url = `http://${listen}/v1/znodes/config/a`;
+        const reply = await fetch(url, { headers }).catch(() => null);
+        const text = await reply?.text();
+        if (reply && reply.status !== 503) return reply.ok ? text : reply.status;
+      }
+    };
+    const answers = [answerTo({}), answerTo({ authorization: `Bearer ${eve}` })];
+    expect(await Promise.all(answers)).toEqual(["new", 401]);
+  });
+
   it.each(["beside its settings", "in the state folder"])(
     "with had-data %s refuses an older log, until recover accepts the loss",
     async (where) => {

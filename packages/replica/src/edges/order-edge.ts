@@ -58,7 +58,8 @@ export class EdgeOrder implements Engine {
   readonly unsynced = null;
   readonly unreadable = 0;
   readonly needsSnapshot = false;
-  readonly committedAtStart = 0;
+  /** Infinite until the feeder has told the end of its log. */
+  committedAtStart: number = Number.POSITIVE_INFINITY;
   relayed: EnsembleFacts = nothingRelayed;
   #feeder: string | null = null;
   #host: OrderHost | null = null;
@@ -246,9 +247,11 @@ export class EdgeOrder implements Engine {
     time,
     members,
     relayed,
+    isReplaying = false,
   }: Extract<PeerMessage, { kind: "feed" }>): void {
     this.#options.time.follow(time);
     this.#newest = Math.max(this.#newest, newest);
+    if (!isReplaying) this.committedAtStart = Math.min(this.committedAtStart, this.#newest);
     if (members !== null) this.#members = members;
     if (relayed !== null) this.relayed = { ...relayed, stats: relayed.stats ?? this.relayed.stats };
     // A late message may name an old coordinator.

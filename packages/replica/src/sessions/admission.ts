@@ -137,6 +137,7 @@ export class Admission {
       () =>
         roster.cluster !== "" &&
         tree.ensemble.version > 0 &&
+        !availability.isReplaying &&
         (connect.session === null || availability.knowsOf(connect.session.id)),
       tree.zxid,
       answers.deadline(connection),
