@@ -358,3 +358,20 @@ describe("an edge", () => {
     expect((await copse(edge.url, "create", "/a", "by an edge with a certificate")).code).toBe(0);
   });
 });
+
+it("an edge exits when all its feeders have another cluster, and not before", async () => {
+  const [peer, spare] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+  const newHub = async (at: string) =>
+    (await serve(temporaryFolder("fed"), await freePort(), "--peer-listen", at)).process;
+  const first = await newHub(peer);
+  const [alone, withSpare] = [await startEdge([peer]), await startEdge([peer, spare])];
+  for (const edge of [alone, withSpare]) await until(() => isReady(edge));
+  await first.kill9();
+  await newHub(peer);
+  expect(await alone.process.exited).toBe(1);
+  expect(alone.process.out + alone.process.err).toContain("start this edge again");
+  await withSpare.process.printed(/belongs to another cluster/);
+  expect((await fetch(`http://127.0.0.1:${withSpare.port}/readyz`)).status).toBe(503);
+  await newHub(spare);
+  expect(await withSpare.process.exited).toBe(1);
+});
