@@ -2,7 +2,7 @@
  * A work queue whose jobs have groups, or replace each other. Every other worker is the previous
  * release's.
  */
-import { type Job, workQueue } from "@copse/recipes/work-queue";
+import { cancelJob, type Job, workQueue } from "@copse/recipes/work-queue";
 import type { ClientBuild } from "../../support/previous-client.ts";
 import type { Step } from "./program.ts";
 import type { Model, Stage, Worker } from "./stage.ts";
@@ -30,6 +30,8 @@ export class GroupsModel implements Model {
   /** By group: the newest job without a delay that has started, and the last token. */
   readonly #newest = new Map<string, number>();
   readonly #tokens = new Map<string, number>();
+  /** A worker of the previous release leaves the tombstone of a cancelled job to its TTL. */
+  readonly #heldUntil = new Map<string, number>();
 
   constructor(stage: Stage, released: ClientBuild) {
     this.#stage = stage;
@@ -81,6 +83,7 @@ export class GroupsModel implements Model {
   }
 
   async act(step: Step): Promise<void> {
+    if (step.do === "cancel" || step.do === "delete a job") return this.#cancel(step.which);
     if (step.do !== "put") return;
     const { rig, now } = this.#stage;
     const { key, delayMs } = step;
@@ -99,6 +102,16 @@ export class GroupsModel implements Model {
     }
   }
 
+  async #cancel(which: number): Promise<void> {
+    const [job] = [...this.#running][which % this.#running.size] ?? [];
+    if (job === undefined) return;
+    const stage = this.#stage;
+    const known = this.#all[Number(job.data)]!;
+    this.#heldUntil.set(known.group, Number.POSITIVE_INFINITY);
+    if (await cancelJob(stage.rig.admin, path, job.path)) this.#open.delete(known);
+    this.#heldUntil.set(known.group, stage.now + stage.program.sessionTimeoutMs);
+  }
+
   check(): void {
     const stage = this.#stage;
     const running = [...this.#running.values()];
@@ -106,7 +119,9 @@ export class GroupsModel implements Model {
       (worker) => running.filter(([one]) => one === worker).length < concurrency,
     );
     const mayStart = [...this.#open].some(
-      ({ group, dueAt }) => dueAt <= stage.now && !running.some(([, one]) => one === group),
+      ({ group, dueAt }) =>
+        Math.max(dueAt, this.#heldUntil.get(group) ?? 0) <= stage.now &&
+        !running.some(([, one]) => one === group),
     );
     stage.idle("a slot is free while a job may start", hasSlot && mayStart, 1_000);
   }
