@@ -138,6 +138,19 @@ it("refuses a submodule until it is checked out", async () => {
   expect((await apply(join(clone, "config"))).out).toContain(`${to}/shared/a`);
 });
 
+it("takes a submodule's files without its .git, but not its emptied or missing folder", async () => {
+  const [inner, outer] = [new Repository({ "../a.txt": "1" }), new Repository({ "b.txt": "2" })];
+  outer.git("-c", "protocol.file.allow=always", "submodule", "add", inner.top, "config/shared");
+  outer.commit({});
+  const shared = join(outer.folder, "shared");
+  rmSync(join(shared, ".git"));
+  expect((await apply(outer.folder)).out).toContain(`${to}/shared/a`);
+  for (const gone of [join(shared, "a.txt"), shared]) {
+    rmSync(gone, { recursive: true });
+    expect(await apply(outer.folder, "--prune")).toMatchObject(refusal(/shared is a submodule/));
+  }
+});
+
 it("refuses an empty submodule behind a link", async () => {
   const [inner, outer] = [new Repository({ "../a.txt": "1" }), new Repository({ "b.txt": "2" })];
   outer.git("-c", "protocol.file.allow=always", "submodule", "add", inner.top, "vendor");
