@@ -183,6 +183,38 @@ it("refuses a sparse checkout only if it lacks a part of the folder", async () =
   expect(await copse(hub.url, "check", repository.folder)).toMatchObject(refusal(/sparse/));
 });
 
+it.each(["outside git", "untracked", "ignored as a whole"])(
+  "checks the repositories that a folder links to or contains, if it is %s",
+  async (kind) => {
+    const sparse = new Repository({ "a/a.txt": "1", "b/b.txt": "1" });
+    const ignores = { "../.gitignore": kind === "untracked" ? "" : "config/\n" };
+    const folder =
+      kind === "outside git" ? folderOf({}) : new Repository({ ...ignores, ".keep": "" }).folder;
+    symlinkSync(sparse.folder, join(folder, "linked"));
+    sparse.git("sparse-checkout", "set", "config/a");
+    expect(await apply(folder)).toMatchObject(refusal(/b\.txt .*sparse/));
+    sparse.git("sparse-checkout", "set", "config");
+    const outer = new Repository({ "c.txt": "1" });
+    const allowed = ["-c", "protocol.file.allow=always", "submodule"];
+    outer.git(...allowed, "add", sparse.top, "config/shared");
+    outer.commit({});
+    const clone = join(folder, "deep/clone");
+    outer.git("clone", outer.top, clone);
+    expect(await copse(hub.url, "check", folder)).toMatchObject(refusal(/shared is a submodule/));
+    outer.git("-C", clone, ...allowed, "update", "--init");
+    expect((await apply(folder)).out).toContain(`${to}/linked/b/b`);
+  },
+);
+
+it("doesn't check a repository behind a link that git ignores", async () => {
+  const sparse = new Repository({ "a/a.txt": "1", "b/b.txt": "1" });
+  sparse.git("sparse-checkout", "set", "config/a");
+  const { folder } = new Repository({ "../.gitignore": "linked\n", "c.txt": "1" });
+  symlinkSync(sparse.folder, join(folder, "linked"));
+  await apply(folder);
+  expect(await names()).toEqual(["c"]);
+});
+
 it("takes an edit that git was told to overlook as uncommitted", async () => {
   const repository = new Repository({ "a.txt": "1" });
   repository.git("update-index", "--skip-worktree", "config/a.txt");

@@ -15,6 +15,8 @@ interface FolderEntry {
   /** Without links. */
   readonly real: string;
   readonly isFolder: boolean;
+  /** True for the target of a link, and for the top of a repository. */
+  readonly isElsewhere?: boolean;
   /** The repository to ask about it. Null if there is none, or if `git status` has answered. */
   readonly repository: string | null;
   /** The real paths of the folders above it. */
@@ -27,9 +29,7 @@ interface FolderEntry {
  */
 export function ignoredElsewhere(top: string, known: ReadonlySet<string>): readonly string[] {
   const found = new Set<string>();
-  let level: readonly FolderEntry[] = [
-    { file: top, real: realpathSync(top), isFolder: true, repository: null, above: [] },
-  ];
+  let level: readonly FolderEntry[] = [entryAt(top)];
   while (level.length > 0) {
     const entries = level.flatMap(entriesIn).filter(({ file }) => !known.has(file));
     const asked = entries.filter(
@@ -46,6 +46,19 @@ export function ignoredElsewhere(top: string, known: ReadonlySet<string>): reado
   return [...found];
 }
 
+/** The real paths of the linked folders and the repositories below the top. */
+export function foldersElsewhere(top: string, ignored: ReadonlySet<string>): readonly string[] {
+  const below = (folder: FolderEntry): string[] =>
+    entriesIn(folder)
+      .filter((one) => one.isFolder && !ignored.has(one.file) && !one.above.includes(one.real))
+      .flatMap((one) => (one.isElsewhere ? [one.real, ...below(one)] : below(one)));
+  return below(entryAt(top));
+}
+
+function entryAt(top: string): FolderEntry {
+  return { file: top, real: realpathSync(top), isFolder: true, repository: null, above: [] };
+}
+
 /** Leaves out what can't be read, because `listFolder` reports that. */
 function entriesIn(folder: FolderEntry): FolderEntry[] {
   const above = [...folder.above, folder.real];
@@ -58,7 +71,7 @@ function entriesIn(folder: FolderEntry): FolderEntry[] {
     if (isFolder && entry.name.startsWith(".")) return [];
     const isElsewhere = isLink || (isFolder && existsSync(join(real, ".git")));
     const repository = isElsewhere ? repositoryOf(real) : folder.repository;
-    const target = { file, real, isFolder, repository, above };
+    const target = { file, real, isFolder, isElsewhere, repository, above };
     // Git may ignore the link itself, or its target.
     const link = { file, real: own, isFolder: false, repository: folder.repository, above };
     return isElsewhere ? [link, target] : [target];
