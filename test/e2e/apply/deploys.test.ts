@@ -11,8 +11,8 @@ import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
 
-async function newApp() {
-  const [top, apply] = [temporaryFolder("app"), temporaryFolder("config")];
+async function newApp(apply = temporaryFolder("config")) {
+  const top = temporaryFolder("app");
   await copseOffline("init", join(top, "hub"), "--listen", `127.0.0.1:${await freePort()}`);
   const config = join(top, "hub/copse.json");
   const code = `import { startHub } from "copse/hub";
@@ -65,4 +65,22 @@ it("starts, and applies nothing, if /config belongs to another folder", async ()
     log: expect.stringMatching(/belongs to the folder config\/.*copse schema remove/),
     value: '{"a":2}',
   });
+});
+
+it("after a rollback behind the applied commit, names a remedy that works without --force", async () => {
+  const repository = new Repository({ "web.yaml": "a: 1", ".web.schema.json": "{}" });
+  const { run, deploy } = await newApp(repository.folder);
+  const applyByCommand = () => run("apply", repository.folder, "--to", "/config");
+  await deploy("a: 1");
+  await applyByCommand();
+  repository.commit({ "web.yaml": "a: 2" });
+  await deploy("a: 2");
+  repository.git("checkout", "HEAD~1");
+  const { log, value } = await deploy("a: 1");
+  expect(value).toBe('{"a":2}');
+  expect(log).toContain("run copse schema remove /config/.copse-apply, and start the app again");
+  expect(log).not.toContain("--force");
+  expect((await applyByCommand()).err).toContain("pass --force");
+  await run("schema", "remove", "/config/.copse-apply");
+  expect((await deploy("a: 1")).value).toBe('{"a":1}');
 });

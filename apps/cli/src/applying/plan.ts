@@ -50,7 +50,7 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
   const { to, onDrift = "fail", dryRun = false } = flags;
   const isForced = flags.force === true || onDrift === "overwrite";
   const foreign = isForced ? null : whyForeign(facts, flags);
-  const outdated = isForced ? null : whyOutdated(facts);
+  const outdated = isForced ? null : whyOutdated(facts, flags);
   const drifted = foreign === null ? driftOf(compared, facts.pasts) : [];
   const wanted = onDrift === "keep" ? keepingDrift(compared, drifted) : compared.wanted;
   const touched = touchedOf({ ...compared, wanted });
@@ -87,27 +87,24 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
 /** This result, like those of the next three functions, continues "nothing was applied". */
 function whyForeign(
   { applied, checkout, nested, folder }: ApplyFacts,
-  { to, deployed }: ApplyFlags,
+  flags: ApplyFlags,
 ): string | null {
+  const { to } = flags;
   const [other] =
     applied !== null && checkout?.isOwner !== true ? [{ top: to, applied, paths: ["."] }] : nested;
   if (other === undefined) return null;
   const owner = `the folder ${other.applied.folder || "./"} of commit ${shortIdOf(other.applied)}`;
   const own = checkout === null ? `, and git doesn't know ${folder}` : "";
-  const remedy =
-    deployed === undefined
-      ? "pass --force, which still protects changes by hand"
-      : `run copse schema remove ${shellWord(recordPathOf(other.top))}`;
   const place = other.top === to ? own : `, which is applied to ${other.top}`;
-  return `, because ${absolutePath(to, other.paths[0]!)} belongs to ${owner}${place}. Make your change there. To give the znodes to ${folder} instead, ${remedy}`;
+  return `, because ${absolutePath(to, other.paths[0]!)} belongs to ${owner}${place}. Make your change there. To give the znodes to ${folder} instead, ${remedyFor(other.top, flags)}`;
 }
 
-function whyOutdated({ applied, checkout }: ApplyFacts): string | null {
+function whyOutdated({ applied, checkout }: ApplyFacts, flags: ApplyFlags): string | null {
   if (applied === null || checkout?.order !== "outdated") return null;
   const commit = `the applied commit ${shortIdOf(applied)}`;
   return checkout.isShallow
     ? `: this clone is shallow, and doesn't reach back to ${commit}. Run git fetch --unshallow, or give actions/checkout fetch-depth: 0`
-    : `: this commit doesn't descend from ${commit}, so it may revert newer changes. Pull or merge that commit. After a squash or a force-push, pass --force, which still protects changes by hand`;
+    : `: this commit doesn't descend from ${commit}, so it may revert newer changes. Pull or merge that commit. After a rollback, a squash or a force-push, ${remedyFor(flags.to, flags)}`;
 }
 
 function whyDrifted(
@@ -134,6 +131,13 @@ function whyHalved(
       return `. In ${absolutePath(to, path)}, ${fault}. To make it an object, give it another name, or first store the value with copse set --force`;
   }
   return null;
+}
+
+/** How to overrule the commit that is applied to `top`. `startHub` has no `--force`. */
+function remedyFor(top: string, { deployed }: ApplyFlags): string {
+  return deployed === undefined
+    ? "pass --force, which still protects changes by hand"
+    : `run copse schema remove ${shellWord(recordPathOf(top))}, and start the app again`;
 }
 
 function recordAfter(
