@@ -110,6 +110,35 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     },
   );
 
+  it("makes startHub reject an older log, but not an etcd that is down", async () => {
+    const { etcd, config, place } = await newHub();
+    const settings = JSON.parse(readFileSync(config, "utf8"));
+    writeFileSync(config, JSON.stringify({ ...settings, order: place[1], cluster: "shop" }));
+    const outcome = async (whileUp?: () => Promise<unknown>) => {
+      const code = `import { startHub } from "copse/hub";
+        const hub = await startHub(${JSON.stringify({ config })}).catch((error) => error);
+        console.log(hub.message ?? "started");
+        process.stdin.on("end", () => hub.close?.()).resume();`;
+      const app = new Process(process.execPath, ["--input-type=module", "-e", code]);
+      await until(async () => app.out.endsWith("\n"));
+      await whileUp?.();
+      app.child.stdin?.end();
+      await app.exited;
+      return app.out;
+    };
+    const restore = etcd.backUp();
+    const token = await tokenFrom(config, "ann", "admin");
+    const write = async () => {
+      await using client = await connect(`ws://${settings.listen}`, { token });
+      await client.create("/lost");
+    };
+    expect(await outcome(write)).toBe("started\n");
+    await restore();
+    expect(await outcome()).toMatch(/^[^{]*has no data of this hub/);
+    await etcd.members[0]!.process.kill9();
+    expect(await outcome()).toBe("started\n");
+  });
+
   it("starts although a member with the same had-data notes later writes meanwhile", async () => {
     const { etcd, top, start, serve } = await newHub();
     await stop(await serve());

@@ -10,6 +10,8 @@ export interface OutsideOrder extends Mesh {
   /** The flags with which a command reaches that cluster. */
   readonly recoverFlags: string;
   readonly compactionFailure?: string | null;
+  /** Resolves once the log has been accepted, or an attempt to read it has failed. */
+  readonly firstRead?: Promise<void>;
   /** @param accepts resolves with false if a log that ends at this index is too old */
   start(member: FedMember, accepts: (index: number) => Promise<boolean>): void;
   stop(): Promise<void>;
