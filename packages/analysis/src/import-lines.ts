@@ -38,8 +38,9 @@ export function parseImport(
   const lines = new Map<string, number>();
   const warnings: string[] = [];
   const onZnode = (znode: CarriedZnode, line: number, fields: LineFields): void => {
+    const isTimed = "ttl" in fields && Number.isSafeInteger(fields["mtime"]);
     const ignored = Object.keys(fields).filter((name) =>
-      name === "mtime" ? znode.kind?.mtime === undefined : !knownFields.includes(name),
+      name === "mtime" ? !isTimed : !knownFields.includes(name),
     );
     const fault = faultOf(znode, fields, ignored, hasAcls);
     if (fault !== null) throw new Error(`line ${line}: ${fault}`);
@@ -53,19 +54,13 @@ export function parseImport(
       if (conflict === "skip") return;
     }
     for (const field of ignored) warnings.push(`line ${line}: the field ${field} is ignored`);
-    znodes.set(path, { ...withLivingTtl(znode), path });
+    znodes.set(path, { ...znode, path });
     lines.set(path, line);
   };
   const head = parseSubtree(text, { isUnchecked, onZnode });
   const rest = warnings.splice(warningsMax).length;
   if (rest > 0) warnings.push(`and ${rest} more warnings`);
   return { ...head, znodes: parentsFirst([...znodes.values()]), lines, warnings };
-}
-
-/** A TTL that has run out begins again, or the import of an older file would lose its znode. */
-export function withLivingTtl(znode: CarriedZnode): CarriedZnode {
-  const { mtime, ...kind } = znode.kind ?? {};
-  return mtime !== undefined && mtime + kind.ttl! <= Date.now() ? { ...znode, kind } : znode;
 }
 
 /** True if the message of `parseImport` may be that of an export that a person has edited. */

@@ -2,7 +2,7 @@
 // @module-tag ci
 
 import { type Copse, connect } from "@copse/client";
-import { readSubtree } from "@copse/client/subtree";
+import { readSubtree, writeSubtree } from "@copse/client/subtree";
 import { parseSubtree } from "@copse/client/subtree-text";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { readLines } from "../../../apps/cli/src/imported/written-lines.ts";
@@ -34,6 +34,16 @@ it("a TTL goes on after an import, and begins again if it has run out", async ()
   expect(err).toMatch(/^.*line 3: the field mtime is ignored\nimported/);
   expect((await client.exists("/timed/recent"))?.mtime).toBe(recent);
   expect((await client.exists("/timed/old"))?.mtime).toBeGreaterThan(recent);
+});
+
+it("the library continues a TTL too, and begins it again if it has run out", async () => {
+  const [recent, old] = [Date.now() - 1_000, Date.now() - 3_600_000];
+  const lines = Object.entries({ recent, old }).map(([path, mtime]) =>
+    JSON.stringify({ path, ttl: 600_000, mtime }),
+  );
+  await writeSubtree(client, "/library", parseSubtree(lines, { isUnchecked: true }).znodes);
+  expect((await client.exists("/library/recent"))?.mtime).toBe(recent);
+  expect((await client.exists("/library/old"))?.mtime).toBeGreaterThan(recent);
 });
 
 it("an import warns if the hub's format starts a TTL again", async () => {

@@ -1,8 +1,8 @@
 /** The tree of a ZooKeeper server. Everything that a copy lacks is named. */
 import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
-import { withLivingTtl } from "@copse/analysis/import-lines";
 import type { AclItem } from "@copse/client";
+import { withLivingTtl } from "@copse/client/internal";
 import { absolutePath, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { quotaIn, readDataFiles, type SourceZnode, ZookeeperSource } from "@copse/zookeeper";
