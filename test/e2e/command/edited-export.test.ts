@@ -4,6 +4,7 @@
 import { type Copse, connect } from "@copse/client";
 import { readSubtree, writeSubtree } from "@copse/client/subtree";
 import { parseSubtree } from "@copse/client/subtree-text";
+import { countJobs } from "@copse/recipes/work-queue";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { readLines } from "../../../apps/cli/src/imported/written-lines.ts";
 import { type Hub, startHub } from "../../support/hub.ts";
@@ -44,6 +45,24 @@ it("the library continues a TTL too, and begins it again if it has run out", asy
   await writeSubtree(client, "/library", parseSubtree(lines, { isUnchecked: true }).znodes);
   expect((await client.exists("/library/recent"))?.mtime).toBe(recent);
   expect((await client.exists("/library/old"))?.mtime).toBeGreaterThan(recent);
+});
+
+it("an imported job is due if its delay, or the tombstone of its group, has run out", async () => {
+  const [recent, old] = [Date.now() - 1_000, Date.now() - 3_600_000];
+  const timed = (name: string, mtime: number) => ({ path: `leases/${name}`, ttl: 600_000, mtime });
+  const jobs = ["job-0000000001", "job-0000000002", "job-0000000003@+g"];
+  const lines = [
+    ...[".", "jobs", ...jobs.map((name) => `jobs/${name}`), "leases"].map((path) => ({ path })),
+    timed(jobs[0]!, old),
+    timed(jobs[1]!, recent),
+    timed("cancelled-job-0000000000@+g", old),
+    timed("cancelled-order", old),
+  ].map((line) => JSON.stringify(line));
+  await importing(lines, "/due", "--unchecked");
+  await expect
+    .poll(async () => (await client.children("/due/leases")).children, { timeout: 10_000 })
+    .toEqual(["cancelled-order", jobs[1]]);
+  expect(await countJobs(client, "/due")).toMatchObject({ waiting: 2, delayed: 1 });
 });
 
 it("an import warns if the hub's format starts a TTL again", async () => {
