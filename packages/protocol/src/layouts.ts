@@ -14,7 +14,7 @@ export * from "./layouts/fallbacks.ts";
 export { fieldsOf, isFields, type JsonFields, jsonIn } from "./layouts/fields.ts";
 export { flagFaultOf } from "./layouts/flag-faults.ts";
 export * from "./layouts/flag-values.ts";
-export * from "./layouts/flags.ts";
+export { flagKindOf, hasFlags, isDisabled } from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";
 export {

@@ -20,3 +20,18 @@ export function flagKindOf(flag: unknown): "share" | "variants" | null {
 export function isDisabled(flag: JsonFields): boolean {
   return flag["state"] === "DISABLED" || flag["disabled"] === true;
 }
+
+/** True for one boolean, and for an object that has flags by its content or by its name. */
+export function hasFlags(path: string, value: unknown): boolean {
+  if (!isFields(value)) return typeof value === "boolean";
+  const flags = Object.values(value);
+  return (
+    /(^|[-_.])(flags|features|toggles)($|[-_.])/i.test(path.slice(path.lastIndexOf("/") + 1)) ||
+    flags.some((flag) => flagKindOf(flag) !== null || hasAllKeysOfShare(flag)) ||
+    (flags.length > 0 && flags.every((flag) => typeof flag === "boolean"))
+  );
+}
+
+export function hasAllKeysOfShare(flag: unknown): boolean {
+  return isFields(flag) && "share" in flag && "on" in flag && "off" in flag;
+}

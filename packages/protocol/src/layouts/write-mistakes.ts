@@ -7,7 +7,7 @@
 import { fieldsOf, isFields, jsonIn } from "./fields.ts";
 import { type FlagFault, flagFaultOf } from "./flag-faults.ts";
 import { flagFaultText } from "./flag-values.ts";
-import { flagKindOf } from "./flags.ts";
+import { flagKindOf, hasAllKeysOfShare, hasFlags } from "./flags.ts";
 
 interface PresentData {
   /** Null without data, and for bytes that are no text. */
@@ -30,17 +30,6 @@ export function replacementMistakes(
   return held !== undefined && value === undefined
     ? [`${path} holds JSON, and the new value is not JSON`]
     : [];
-}
-
-/** True for one boolean, and for an object that has flags by its content or by its name. */
-export function hasFlags(path: string, value: unknown): boolean {
-  if (!isFields(value)) return typeof value === "boolean";
-  const flags = Object.values(value);
-  return (
-    /(^|[-_.])(flags|features|toggles)($|[-_.])/i.test(path.slice(path.lastIndexOf("/") + 1)) ||
-    flags.some((flag) => flagKindOf(flag) !== null || hasAllKeysOfShare(flag)) ||
-    (flags.length > 0 && flags.every((flag) => typeof flag === "boolean"))
-  );
 }
 
 /** Readers take a share of `"100"` for an object flag's value, so only a write refuses it. */
@@ -93,8 +82,4 @@ export function halvedFlagText(
 function faultTextOf(name: string, flag: unknown): string | null {
   const fault = writtenFlagFaultOf(flag);
   return fault && flagFaultText(name, flag, fault);
-}
-
-function hasAllKeysOfShare(flag: unknown): boolean {
-  return isFields(flag) && "share" in flag && "on" in flag && "off" in flag;
 }
