@@ -145,6 +145,51 @@ it("merges again during a conflict, and saves no repeated key and no new invalid
   expect(await save(page, "/config/again")).toBe(textWith(1, 5));
 });
 
+it("saves only an object over flags, but anything over other JSON", async () => {
+  const editor = page.getByRole("textbox", { name: "Data" });
+  const write = async (text: string): Promise<void> => {
+    await editor.press("ControlOrMeta+A");
+    await editor.press("Delete");
+    await editor.fill(text);
+  };
+  await visitValue(page, "/config/whole", JSON.stringify({ cart }));
+  await button(page, "JSON").click();
+  await button(page, "Edit").click();
+  await write("null");
+  await expectRefused("/config/whole holds flags, and the new value is no object.");
+  await write("");
+  await expectRefused("The new value is empty");
+  await write('{"cart":');
+  await expectRefused("/config/whole holds JSON, and the new value is not JSON.");
+  await page.getByText("This is not valid JSON").waitFor();
+  await write("{}");
+  expect(await save(page, "/config/whole")).toBe("{}");
+
+  await visitValue(page, "/config/list", "[1]");
+  await button(page, "Edit").click();
+  await write("null");
+  expect(await save(page, "/config/list")).toBe("null");
+});
+
+it("creates no znode with an invalid flag", async () => {
+  await team.admin.create("/config/parent");
+  await visit(page, "/config/parent");
+  await button(page, "New child").click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("textbox", { name: "Name" }).fill("flags");
+  const create = async (share: unknown): Promise<void> => {
+    const data = JSON.stringify({ cart: { ...cart, share } });
+    await dialog.getByRole("textbox", { name: "Data" }).fill(data);
+    await dialog.getByRole("button", { name: "Create" }).click();
+  };
+  await create("100");
+  await dialog.getByText("The flag “cart” is invalid: its share must be a number").waitFor();
+  expect(await team.admin.exists("/config/parent/flags")).toBeNull();
+  await create(100);
+  await dialog.waitFor({ state: "hidden" });
+  expect((await stored("/config/parent/flags")).cart.share).toBe(100);
+});
+
 it("shows a long id, a number beyond the largest, and an id with a space as programs see them", async () => {
   const beta =
     '{"share":0,"on":true,"off":false,"for":{"targetingKey":[123456789012345678,"ann"]}}';

@@ -1,4 +1,5 @@
 /** The dialogs that create a znode. */
+import { invalidFlagsIn } from "@copse/analysis/flag-faults";
 import { history } from "@copse/client/history";
 import { joinPath } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
@@ -6,6 +7,7 @@ import { isHistoryOn, turnHistoryOn } from "../changes/history-policy.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
 import { reactive } from "../parts/page-element.ts";
+import { asSentence } from "../parts/sentence.ts";
 import { ModalDialog } from "./modal.ts";
 
 /** `create` makes a child, `value` asks for a whole path, and `first` also suggests a flag. */
@@ -97,7 +99,7 @@ export class ActionDialog extends ModalDialog {
   async #createValue(fields: FormData): Promise<void> {
     const { copse } = this.model;
     const path = String(fields.get("path")).trim();
-    await copse.create(path, String(fields.get("data")) || null, { parents: true });
+    await copse.create(path, checkedData(path, fields), { parents: true });
     if (fields.has("history")) {
       const { policy } = await history(copse, path, { limit: 1, data: false });
       if (!(await isHistoryOn(copse, policy))) await turnHistoryOn(copse, path);
@@ -108,13 +110,12 @@ export class ActionDialog extends ModalDialog {
 
   async #doCreate(fields: FormData): Promise<void> {
     const kind = String(fields.get("kind"));
-    const data = String(fields.get("data"));
     const name = String(fields.get("name"));
     const isSequential = kind === "sequential" || kind === "ephemeral-sequential";
     if (name === "" && !isSequential) throw "Enter a name.";
     if (/^\.\.?$/.test(name) && !isSequential) throw `“${name}” can't be a name: choose another.`;
     const path = joinPath(this.#path, name);
-    const created = await this.model.copse.create(path, data === "" ? null : data, {
+    const created = await this.model.copse.create(path, checkedData(path, fields), {
       sequential: isSequential,
       container: kind === "container",
       ephemeral: kind === "ephemeral" || kind === "ephemeral-sequential",
@@ -122,6 +123,13 @@ export class ActionDialog extends ModalDialog {
     });
     this.emit("choose", created.path);
   }
+}
+
+function checkedData(path: string, fields: FormData): string | null {
+  const data = String(fields.get("data"));
+  const [fault] = invalidFlagsIn(path, data);
+  if (fault !== undefined) throw asSentence(fault);
+  return data || null;
 }
 
 customElements.define("copse-dialog", ActionDialog);

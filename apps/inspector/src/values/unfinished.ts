@@ -14,7 +14,7 @@ import {
 } from "@copse/analysis/json-text";
 import { markerLinesOf } from "@copse/analysis/line-merge";
 import { repeatedKeysIn } from "@copse/analysis/repeated-keys";
-import { halvedFlags } from "@copse/protocol/layouts";
+import { halvedFlags, hasFlags, replacementMistakes } from "@copse/protocol/layouts";
 import type { Edit } from "../model/edit.ts";
 import { flagKindOf, isFields, type JsonFields, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import type { DraftViolation } from "./draft-check.ts";
@@ -26,7 +26,7 @@ const inputs = ["path", "base", "text", "ownMarkers"] as const;
 /** The review asks several times in each render. */
 let last: { readonly of: Edit; readonly mistake: string | null } | undefined;
 
-/** A marker of a conflict, or what the command refuses too: a repeated key or an invalid flag. */
+/** A marker of a conflict, or what the command refuses too: a repeated key or broken flags. */
 export function mistakeIn(edit: Edit): string | null {
   const marker = markerIn(edit);
   if (marker !== null) return `line ${marker} still marks a conflict`;
@@ -48,7 +48,11 @@ function newRepetitionIn({ base, text, ownMarkers }: Edit): string | undefined {
 function newInvalidFlagIn({ path, base, text }: Edit): string | undefined {
   const saved = invalidFlagsIn(path, base);
   const invalid = invalidFlagsIn(path, text).find((fault) => !saved.includes(fault));
-  return invalid ?? halvedFlags(parsed(text), parsed(base) ?? null)[0];
+  const before = parsed(base) ?? null;
+  // Other values may be emptied or become text, because the page has no `--force`.
+  const present = { data: base, stat: { dataLength: new Blob([base]).size } };
+  const [lost] = hasFlags(path, before) ? replacementMistakes(path, present, text) : [];
+  return invalid ?? lost ?? halvedFlags(parsed(text), before)[0];
 }
 
 /** The line of a marker that a merge has left, or null. */
@@ -65,7 +69,7 @@ export function kindOfPlace(place: JsonPlace): string {
 }
 
 /** A number that was emptied, or a share that is out of range. */
-export function unfinishedField(edit: Edit, hasFlags: boolean): DraftViolation | null {
+export function unfinishedField(edit: Edit, isFlags: boolean): DraftViolation | null {
   const violationAt = (place: JsonPlace, problem: string): DraftViolation => {
     const pointer = pointerOf(place);
     return { message: `${pointer} ${problem}`, pointer, problem, from: 0, to: 0 };
@@ -79,7 +83,7 @@ export function unfinishedField(edit: Edit, hasFlags: boolean): DraftViolation |
       return violationAt(drafted!.find((one) => !known.has(pointerOf(one)))!, "needs a number");
   }
   const [before, after] = [parsed(edit.base), parsed(edit.text)];
-  for (const [name, flag] of hasFlags && isFields(after) ? Object.entries(after) : []) {
+  for (const [name, flag] of isFlags && isFields(after) ? Object.entries(after) : []) {
     const share = shareOf(flag);
     if (share === null || (share >= 0 && share <= 100)) continue;
     if (isFields(before) && shareOf(before[name]) === share) continue;

@@ -271,9 +271,9 @@ export class EditView extends PageElement {
       );
     }
     const mistake = mistakeIn(edit);
-    if (mistake !== null) return notice("bad", `This can't be saved. ${asSentence(mistake)}`);
-    const fault = this.#isJson(edit) ? jsonFault(edit.text) : null;
-    return fault === null ? nothing : html`<p class="empty">This is not valid JSON: ${fault}</p>`;
+    const fault = this.#isJson(edit) && markerIn(edit) === null ? jsonFault(edit.text) : null;
+    return html`${mistake === null ? nothing : notice("bad", `This can't be saved. ${asSentence(mistake)}`)}
+      ${fault === null ? nothing : html`<p class="empty">This is not valid JSON: ${fault}</p>`}`;
   }
 
   #isJson({ base, text, isHex }: Edit): boolean {
