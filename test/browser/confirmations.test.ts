@@ -276,6 +276,18 @@ describe("failed jobs", () => {
     expect(await changesBy("Really discard all failed jobs", "are discarded.")).toEqual(discarded);
   });
 
+  it("stay if they get new data after the question", async () => {
+    const queue = workQueue(team.admin, top);
+    const unchanged = await queue.put("second");
+    await openJobs();
+    await press("Discard all waiting jobs");
+    await see("Discard 2 jobs?");
+    await queue.put("new", { key: "key", ifExists: "replace" });
+    const changes = await changesBy("Really discard all waiting jobs", /(is|are) discarded\./);
+    expect(changes).toEqual([`-${unchanged}`]);
+    await see("1 job is discarded.");
+  });
+
   it("are retried, except for a job whose key is in the queue again", async () => {
     await fail(1, "timeout", "@key");
     await fail(201, "timeout");

@@ -247,15 +247,22 @@ export class JobsView extends PageElement {
       ${jobs ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
   }
 
-  /** A worker that takes the job raises its version, and keeps it. */
-  async #delete(job: JobRow): Promise<void> {
+  /** A job stays if a worker takes it, which raises its version, or if a put replaces its znode. */
+  async #delete(job: JobRow): Promise<boolean> {
     const { copse } = this.model;
     const [path, version] = [this.#pathOf(job), job.attempts];
-    await copse.delete(path, { version }).catch((error: unknown) => {
-      // As in `cancelJob`, children go only with a znode that has a job's name.
-      if (!isCopseError(error, "NOT_EMPTY") || !/^job-\d{10}/.test(job.name)) throw error;
-      return copse.multi([{ op: "delete", path, version, recursive: true }]);
-    });
+    const stat = await copse.exists(path);
+    if (stat?.mtime !== job.time) return false;
+    // As in `cancelJob`, children go only with a znode that has a job's name.
+    const recursive = stat.numChildren > 0 && /^job-\d{10}/.test(job.name);
+    const guard = { path, czxid: stat.czxid };
+    try {
+      await copse.multi([{ op: "delete", path, version, recursive }], { guard });
+      return true;
+    } catch (error) {
+      if (isCopseError(error, "GUARD_FAILED")) return false;
+      throw error;
+    }
   }
 
   async #act(list: () => Promise<readonly JobRow[]>, isRetry: boolean): Promise<void> {
@@ -267,7 +274,7 @@ export class JobsView extends PageElement {
     let count = 0;
     const handle = async (job: JobRow): Promise<void> => {
       if (state === "failed") await (isRetry ? retryJob : discardJob)(copse, path, job.name);
-      else await this.#delete(job);
+      else if (!(await this.#delete(job))) return;
       count++;
     };
     const outcome = (): string =>
