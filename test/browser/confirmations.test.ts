@@ -86,6 +86,15 @@ it.each([
   await press("Close");
 });
 
+it("Copy says that it would restart the TTL of an existing znode", async () => {
+  await team.admin.create(`${top}/to/b`, "old", { parents: true, ttl: 600_000 });
+  await choose(`${top}/from`, "Copy to …");
+  await page.getByLabel("To path").fill(`${top}/to`);
+  await press("Dry run");
+  await see(`overwriting restarts its own, as at ${top}/to/b.`);
+  await page.keyboard.press("Escape");
+});
+
 it("Move, which asks before a reload while it runs", async () => {
   await choose(`${top}/from`, "Move to …");
   await page.getByLabel("To path").fill(`${top}/new/to`);

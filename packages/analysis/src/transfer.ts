@@ -57,23 +57,31 @@ export async function uncheckedPathOf(
 }
 
 /**
- * Says if the TTL of a new znode would begin again, because the hub has an older format and ignores
- * `mtime`. The refusal of a trial shows the stat that the znode would get.
+ * Says if a znode would not end with its source: an overwrite is a `set`, and a hub with an older
+ * format ignores `mtime`. The refusal of a trial shows the stat that a new znode would get.
  */
 export async function ttlWarningOf(
   copse: Copse,
   top: string,
   znodes: readonly CarriedZnode[],
+  mayOverwrite: boolean,
   spell: (path: string) => string = String,
 ): Promise<string | null> {
-  const timed = znodes.filter(({ kind }) => kind?.mtime !== undefined);
-  const stats = await inBatches(timed, ({ path }) =>
+  const isTimed = ({ kind }: CarriedZnode): boolean => kind?.mtime !== undefined;
+  const asked = znodes.filter((one) => !one.isEphemeral && (mayOverwrite || isTimed(one)));
+  const stats = await inBatches(asked, ({ path }) =>
     copse.exists(absolutePath(top, path)).catch((error: unknown) => {
       if (!isCopseError(error, "NO_AUTH")) throw error;
     }),
   );
-  const znode = timed[stats.indexOf(null)];
-  if (znode === undefined) return null;
+  const kept = asked.find(
+    ({ kind }, at) => mayOverwrite && stats[at] && (stats[at].ttl ?? kind?.ttl),
+  );
+  const overwritten = kept
+    ? `an existing znode doesn't get the TTL or delay of its source, and overwriting restarts its own, as at ${spell(absolutePath(top, kept.path))}`
+    : null;
+  const znode = asked.find((one, at) => stats[at] === null && isTimed(one));
+  if (znode === undefined) return overwritten;
   const path = absolutePath(top, znode.path);
   const ops = [
     { op: "create", path, data: znode.data, ttl: 1, mtime: 0, parents: true },
@@ -83,8 +91,8 @@ export async function ttlWarningOf(
   const error: unknown = await patiently(trial).catch((refusal) => refusal);
   if (!isCopseError(error) || error.retryable) throw error;
   return error.stat?.mtime
-    ? `the hub has an older format, so TTLs and the delays of jobs begin again, as at ${spell(path)}`
-    : null;
+    ? `the hub has an older format, so TTLs and the delays of jobs begin again, as at ${spell(path)}${overwritten ? `; ${overwritten}` : ""}`
+    : overwritten;
 }
 
 async function saltOf(copse: Copse): Promise<string> {

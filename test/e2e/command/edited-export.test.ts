@@ -73,6 +73,27 @@ it("an import warns if the hub's format starts a TTL again", async () => {
   expect(err).toMatch(/TTLs and the delays of jobs begin again, as at \/timed\nimported 1/);
 });
 
+it("an import warns if it overwrites a znode, and either of the two has a TTL", async () => {
+  await client.create("/over/timed", "old", { parents: true, ttl: 600_000 });
+  await client.create("/over/plain", "old");
+  const timed = { ttl: 600_000, mtime: Date.now() };
+  const overwrite = ["--conflict", "overwrite"];
+  for (const [name, kind, flags, isWarned] of [
+    ["timed", timed, overwrite, true],
+    ["timed", timed, ["--replace"], true],
+    ["timed", {}, overwrite, true],
+    ["plain", timed, overwrite, true],
+    ["plain", {}, overwrite, false],
+    ["timed", timed, ["--conflict", "skip"], false],
+    ["absent", timed, overwrite, false],
+  ] as const) {
+    const line = JSON.stringify({ path: ".", data: "new", ...kind });
+    const { code, err } = await importing([line], `/over/${name}`, "--unchecked", ...flags);
+    const hasWarning = err.includes(`overwriting restarts its own, as at /over/${name}`);
+    expect([name, flags, code, hasWarning]).toEqual([name, flags, 0, isWarned]);
+  }
+});
+
 it("an edited export is refused with advice that works", async () => {
   await client.create("/source/a", "old", { parents: true });
   const lines = (await copse(hub.url, "export", "/source")).out.trim().split("\n");

@@ -195,7 +195,8 @@ async function completed(
     throw `These znodes have used ${numberOf(numbers)} sequence numbers, and only an admin can continue that many.`;
   const paths = znodes.map(({ path }) => absolutePath(top, path));
   const present = await presentOf(copse, paths);
-  const late = await ttlWarningOf(copse, top, znodes, spelledOut);
+  const mayOverwrite = plan.what !== "move" && present.length > 0;
+  const late = await ttlWarningOf(copse, top, znodes, mayOverwrite, spelledOut);
   if (late !== null && plan.what === "move")
     throw `It can't be moved, because ${late}. Finish the upgrade, or copy it and delete the original.`;
   const notes = late === null ? plan.notes : [...plan.notes, asSentence(late)];
