@@ -95,3 +95,15 @@ it.each([
   const { out } = await copse(url, "explain", "write", "/config", ...as, "--config", config);
   expect(out).toMatch(new RegExp(`^${verdict}: `));
 });
+
+it("[P7] says that a revocation names an identity, until it is lifted", async () => {
+  const answerFor = async (name: string): Promise<string> => {
+    const as = ["--as", name, "--as", "editor"];
+    return (await copse(url, "explain", "write", "/config", ...as, "--config", config)).out;
+  };
+  await admin.revoke("token hub:gone");
+  expect(await answerFor("gone")).toMatch(/^allowed: .*a revocation names token hub:gone/);
+  expect(await answerFor("maria")).not.toContain("revocation");
+  await admin.revoke("token hub:gone", { before: 0 });
+  expect(await answerFor("gone")).not.toContain("revocation");
+});

@@ -8,6 +8,7 @@ import {
   type Explain,
   type Explanation,
   type Fields,
+  identityText,
   isReserved,
   parentOf,
   type Refusal,
@@ -34,6 +35,14 @@ export function explain(tree: Tree, { path, perm, as }: Explain, reader: Reader)
     return refuse("NO_AUTH", "needs the permission to administer the root", "/");
   const caller = as === null ? reader.caller : reader.policy.callerWith(as);
   const found = explanation(tree, path, perm, caller, reader);
+  // A newer token of the same identity works, so a revocation doesn't change the answer.
+  const revoked = (as === null || !found.allowed ? [] : caller.identities)
+    .map(identityText)
+    .find((identity) => (tree.revocations.of(identity)?.until ?? 0) > tree.time);
+  if (revoked !== undefined) {
+    const because = `${found.because}; but a revocation names ${revoked}, so older tokens are refused`;
+    return reader.replies.result("explain", { ...found, because });
+  }
   const isPublic = found.allowed && perm === "read" && as === null && reader.isPublic(path);
   return reader.replies.result("explain", isPublic ? { ...found, public: true } : found);
 }
