@@ -115,6 +115,19 @@ describe("J9: a group", () => {
     });
   });
 
+  it("[L27] goes on at once if the function returns just as its job is cancelled", async () => {
+    const { hub, copse, putAll } = await queue();
+    const [path] = await putAll("a1", "a2");
+    const started: unknown[] = [];
+    const run = ({ data }: Job) => {
+      if (started.push(data) === 1) void copse.delete(path!);
+    };
+    const worker = workQueue(await hub.connect(), "/q").work(run, { retryMs: 5_000 });
+    await hub.advance(100);
+    expect(started).toEqual(["a1", "a2"]);
+    await worker.close();
+  });
+
   it("[L27] goes on after a session timeout if a cancelled job is never closed", async () => {
     const { hub, copse, jobs, putAll, free } = await queue();
     const [path] = await putAll("a1", "a2");
