@@ -178,11 +178,7 @@ const noData: Row = {
     put("an empty body over one flag", ["true", ""], ["a banner", "", ""]),
     put("other text over JSON", [stored, "@flags.json"], ["text", "", "other text"]),
     put("null over flags", [flagsWith(50), "null\n"], ["[1]", "", "null"]),
-    put(
-      "flags encoded twice",
-      [flagsWith(50), JSON.stringify(flagsWith(1))],
-      ["[1]", "", '"text"'],
-    ),
+    put("flags encoded twice", [flagsWith(50), JSON.stringify(flagsWith(1))], ["{}", "", '"text"']),
     gives<readonly string[]>(
       "[N4] text over JSON with a byte-order mark",
       [[`\ufeff${stored}`, "", "text"], { status: 422, data: stored }],

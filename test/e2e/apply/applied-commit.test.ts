@@ -426,6 +426,15 @@ describe("a flag that was switched off in the inspector", () => {
     expect((await apply()).code).toBe(0);
   });
 
+  it("is not replaced by a list, unlike a value without flags", async () => {
+    const files = { "flags.json": share(10), "limits.json": '{"a":1}' };
+    const { repository, apply } = await deployed(files);
+    repository.commit({ "limits.json": "[]" });
+    expect((await apply()).code).toBe(0);
+    repository.commit({ "flags.json": "[]" });
+    expect(await apply()).toMatchObject({ code: 4, err: expect.stringContaining("holds flags") });
+  });
+
   it("stays off with keep and gets the new share, and a plain false accepts it", async () => {
     const { repository, to, apply } = await deployed({ "flags.json": share(10) });
     await admin.set(`${to}/flags`, JSON.stringify(off(10)));

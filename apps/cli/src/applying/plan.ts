@@ -7,7 +7,7 @@
  * Invariant: the applied commit moves back or aside only with `--force` or `--on-drift overwrite`.
  */
 import { absolutePath } from "@copse/client/path";
-import { halvedFlags, jsonIn } from "@copse/protocol/layouts";
+import { halvedFlags, hasFlags, jsonIn, replacementMistakes } from "@copse/protocol/layouts";
 import { HeldError, UsageError } from "../exit-code.ts";
 import {
   type AppliedCommit,
@@ -59,7 +59,7 @@ export function planApply(facts: ApplyFacts, flags: ApplyFlags): ApplyPlan {
     foreign ??
     (dryRun ? null : outdated) ??
     whyDrifted(drifted, facts, flags) ??
-    whyHalved({ ...compared, wanted }, touched);
+    whyFlagsBreak({ ...compared, wanted }, touched);
   const isEmpty = [...compared.values.values()].every((given) => given === null);
   let refusal: Error | null = held === null ? null : new HeldError(`nothing was applied${held}`);
   if (isEmpty && deleted.size > 0 && flags.allowEmpty !== true)
@@ -119,16 +119,21 @@ function whyDrifted(
   return `. Commit ${countOf(drifted)} (by hand, or with copse export ${shellWord(to)} --dir ${shellWord(folder)}, which overwrites your unapplied commits), or pass --on-drift overwrite or keep`;
 }
 
-function whyHalved(
+function whyFlagsBreak(
   { to, present, wanted }: ComparedFolder,
   touched: readonly string[],
 ): string | null {
   for (const path of touched) {
     const [before, after] = [present.get(path)?.data, wanted.get(path)?.data];
     if (typeof before !== "string" || typeof after !== "string") continue;
-    const [fault] = halvedFlags(jsonIn(after), jsonIn(before) ?? null);
+    const [at, held] = [absolutePath(to, path), jsonIn(before) ?? null];
+    const stored = { data: before, stat: { dataLength: Buffer.byteLength(before) } };
+    const [fault] = [
+      ...(hasFlags(at, held) ? replacementMistakes(at, stored, after) : []),
+      ...halvedFlags(jsonIn(after), held).map((text) => `in ${at}, ${text}`),
+    ];
     if (fault !== undefined)
-      return `. In ${absolutePath(to, path)}, ${fault}. To make it an object, give it another name, or first store the value with copse set --force`;
+      return `: ${fault}. If you mean that, first store the value with copse set --force`;
   }
   return null;
 }

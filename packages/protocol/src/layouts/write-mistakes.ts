@@ -25,7 +25,8 @@ export function replacementMistakes(
     return [`the new value is empty, and ${path} has ${dataLength} bytes`];
   const held = /^\s*[[{]/.test(data ?? "") ? jsonIn(data!.trim()) : undefined;
   const value = jsonIn(text);
-  if (value !== undefined && !isFields(value) && hasFlags(path, held))
+  const isEmpty = Object.keys(fieldsOf(held)).length === 0;
+  if (value !== undefined && !isFields(value) && !isEmpty && hasFlags(path, held))
     return [`${path} holds flags, and the new value is no object`];
   return held !== undefined && value === undefined
     ? [`${path} holds JSON, and the new value is not JSON`]
