@@ -102,8 +102,8 @@ const list = [
     patches: [
       {
         file: `${recipes}/jobs/lease.ts`,
-        from: "copse.multi(this.#deletions, { guard: this.#own!.guard, ...patiently });",
-        to: "copse.delete(this.#own!.guard.path, { guard: this.#own!.guard });",
+        from: "copse.multi(ops, { guard, ...patiently });",
+        to: "copse.delete(guard.path, { guard });",
       },
     ],
   },
