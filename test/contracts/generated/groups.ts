@@ -127,8 +127,8 @@ export class GroupsModel implements Model {
   }
 
   isFinished(): boolean {
-    return (
-      this.#open.size === 0 && !this.#stage.rig.hub.member().tree.find(`${path}/jobs`)?.numChildren
-    );
+    const { tree } = this.#stage.rig.hub.member();
+    const isEmpty = (folder: string) => !tree.find(`${path}/${folder}`)?.numChildren;
+    return this.#open.size === 0 && isEmpty("jobs") && isEmpty("leases");
   }
 }
