@@ -17,7 +17,11 @@ it("refuses every link until it has applied the entries that were committed befo
   const restarted = ensemble.member("2");
   expect(restarted.facts.version).toBeLessThan(facts.version);
   expect(restarted.refusal(facts)).toEqual({ kind: "replaying", member: "3" });
+  const early = restarted.facts;
   await ensemble.advance(100);
+  // A handshake takes time, and such a greeting could hide another history.
+  expect(ensemble.member("3").refusal(early)).toEqual({ kind: "replaying", member: "2" });
+  expect(ensemble.member("3").refusal(restarted.facts)).toBeNull();
   expect(restarted.facts.version).toBe(facts.version);
   expect(restarted.refusal(facts)).toBeNull();
   await ensemble.close();
