@@ -191,6 +191,9 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     expect(await refusal()).toContain("has no data of this hub");
     expect((await copseOffline("recover", ...place)).err).toContain("etcd has no cluster shop");
     await stop(await serve("--cluster", "other"));
+    await stop(await serve("--cluster", "third"));
+    expect(await refusal()).toContain("has no data of this hub");
+    await stop(await serve("--cluster", "other"));
     rmSync(join(top, "had-data"));
     await serve();
   });

@@ -12,7 +12,7 @@ import { setTimeout as after } from "node:timers/promises";
 import type { Member } from "@copse/replica";
 import type { FaultSource, MemberFault } from "../fault.ts";
 import type { ServerConfig } from "../settings/config.ts";
-import { type DataNote, noteOf, noteText, refuseOlderLog } from "./had-data.ts";
+import { type DataNote, noteOf, noteText, refuseOlderLog, withOtherHubs } from "./had-data.ts";
 import { hadDataFilesOf, needsHadData, temporaryOf } from "./had-data-place.ts";
 import { makeFolder, syncFolder } from "./sync-folder.ts";
 
@@ -95,7 +95,8 @@ export class HadDataWriter implements FaultSource {
     const isFirst = this.#written === null;
     if (isFirst && file !== this.#config.hadDataFile) makeFolder(dirname(file));
     const temporary = temporaryOf(file, this.#config);
-    await writeFile(temporary, noteText({ ...note, time: Date.now() }), { flush: true });
+    const text = noteText(withOtherHubs(this.#config, { ...note, time: Date.now() }));
+    await writeFile(temporary, text, { flush: true });
     await rename(temporary, file);
     // Later, a rename that a power cut undoes only leaves an earlier entry.
     if (isFirst) syncFolder(dirname(file));
