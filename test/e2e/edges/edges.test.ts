@@ -375,3 +375,20 @@ it("an edge exits when all its feeders have another cluster, and not before", as
   await newHub(spare);
   expect(await withSpare.process.exited).toBe(1);
 });
+
+it("an edge outwaits a silent feeder only if most feeders have another cluster", async () => {
+  const address = async () => `127.0.0.1:${await freePort()}`;
+  const [peer, spare, gone] = [await address(), await address(), await address()];
+  const newHub = async (at: string) =>
+    (await serve(temporaryFolder("fed"), await freePort(), "--peer-listen", at)).process;
+  const first = await newHub(peer);
+  const [half, most] = [await startEdge([peer, gone]), await startEdge([peer, spare, gone])];
+  for (const edge of [half, most]) await until(() => isReady(edge));
+  await first.kill9();
+  await newHub(peer);
+  await half.process.printed(/belongs to another cluster/);
+  await newHub(spare);
+  expect(await most.process.exited).toBe(1);
+  expect(most.process.err).toContain("start this edge again");
+  expect((await fetch(`http://127.0.0.1:${half.port}/readyz`)).status).toBe(503);
+}, 90_000);
