@@ -79,8 +79,9 @@ it("an import warns if it overwrites a znode, and either of the two has a TTL", 
   const timed = { ttl: 600_000, mtime: Date.now() };
   const overwrite = ["--conflict", "overwrite"];
   for (const [name, kind, flags, isWarned] of [
-    ["timed", timed, overwrite, true],
     ["timed", timed, ["--replace"], true],
+    ["timed", timed, overwrite, true],
+    ["timed", timed, ["--replace"], false],
     ["timed", {}, overwrite, true],
     ["plain", timed, overwrite, true],
     ["plain", {}, overwrite, false],
