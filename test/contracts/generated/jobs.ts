@@ -43,6 +43,7 @@ export class JobsModel implements Model {
   readonly #stage: Stage;
   readonly #all: KnownJob[] = [];
   readonly #open = new Set<KnownJob>();
+  readonly #handingBack = new Set<KnownJob>();
   readonly #running = new Set<Attempt>();
   readonly #attempts = new WeakMap<object, Attempt>();
   /** The last series of suspects that was reported, by worker and queue. */
@@ -274,7 +275,8 @@ export class JobsModel implements Model {
       known.isExposed ||= stage.hasFailed && job.attempt >= this.#attemptsMax;
       this.#expectRetry(attempt);
       if (!worker.isStopping && !stage.hasFailed) known.notBefore = stage.now + retryMs;
-      return job.close();
+      this.#handingBack.add(known);
+      return job.close().finally(() => this.#handingBack.delete(known));
     }
     const extend = leaseMs === undefined ? undefined : () => job.signal.aborted || job.extend();
     if (known.body === "waits for a child") {
@@ -361,6 +363,8 @@ export class JobsModel implements Model {
       const count = step.ms < 600_000 ? step.count : 1;
       for (let at = 0; at < count; at++) await this.#put(orders, step);
     } else if (step.do === "fail") {
+      // The hub may never hear of these delays.
+      for (const known of this.#handingBack) known.notBefore = 0;
       this.#hasEndedSessions ||= step.faults.some((one) => /ended|revoked/.test(one));
       if (step.faults.includes("jobs crash their process"))
         for (let at = 0; at < 3; at++) await this.#put(orders, { body: "crashes", ms: 0 });
