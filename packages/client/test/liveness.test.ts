@@ -71,7 +71,7 @@ describe("a session", () => {
     live.disconnect();
     expect(live.verdict(false, true)).toBe("alive");
     clocks.pass(timeoutMs / 6);
-    expect([live.verdict(false, true), live.isOver]).toEqual(["over", true]);
+    expect([live.verdict(false, true), live.leftMs <= 0]).toEqual(["over", true]);
   });
 
   it.each([2_000, 3_600_000])(
@@ -82,7 +82,7 @@ describe("a session", () => {
         clocks.wall += jump;
         // An hour triggers a ping; two seconds are less than a third of the timeout.
         if (jump > lifeMs) expect(live.verdict(true, true)).toBe("due");
-        expect(live.isOver).toBe(false);
+        expect(live.leftMs).toBeGreaterThan(0);
         live.ping(at);
         clocks.pass(10);
         expect(live.verdict(true, true)).toBe("alive");

@@ -76,7 +76,7 @@ it("a host without a wall clock uses the steady one", () => {
 });
 
 it("a client without a session yet has no time left", () => {
-  expect(new Liveness({ now: () => 0, after: () => () => {} }).isOver).toBe(true);
+  expect(new Liveness({ now: () => 0, after: () => () => {} }).leftMs).toBe(0);
 });
 
 it("a proof that doesn't extend the steady deadline leaves that of the wall clock alone", () => {
