@@ -410,6 +410,17 @@ export class JobsModel implements Model {
     return lease?.kind.owner != null && lease.version === 0;
   }
 
+  /** L27: a cancelled job keeps its key until its function has ended, or its tombstone's TTL. */
+  #isBehindCancelled({ queue, key }: KnownJob): boolean {
+    return this.#all.some(
+      (one) => one.isCancelled && one.queue === queue && one.key === key && this.#hasTombstone(one),
+    );
+  }
+
+  #hasTombstone({ path }: KnownJob): boolean {
+    return this.#tree.find(path.replace("/jobs/", "/leases/cancelled-")) !== undefined;
+  }
+
   /** J6: a worker has taken it for a trial, and waits for its running jobs. */
   #awaitsRoom({ path, queue }: KnownJob): boolean {
     const { hasFailed, isCalm, serving } = this.#stage;
@@ -443,7 +454,11 @@ export class JobsModel implements Model {
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {
       const due = [...this.#open].filter(
-        (one) => one.queue === queue && one.dueAt <= stage.now && !this.#isHeld(one),
+        (one) =>
+          one.queue === queue &&
+          one.dueAt <= stage.now &&
+          !this.#isHeld(one) &&
+          !this.#isBehindCancelled(one),
       );
       const free = stage.serving.filter(
         (one) => !this.#isPaused(one, queue) && this.#runningIn(one, queue).length < concurrency,
@@ -456,6 +471,7 @@ export class JobsModel implements Model {
   }
 
   isFinished(): boolean {
-    return this.#open.size === 0;
+    const isBuried = (one: KnownJob) => one.isCancelled && this.#hasTombstone(one);
+    return this.#open.size === 0 && !this.#all.some(isBuried);
   }
 }

@@ -72,6 +72,7 @@ export async function run(
 class Fleet {
   readonly #stage: Stage;
   readonly #models: readonly Model[];
+  readonly #connectedAt = new Map<AppProcess, number>();
   #size = 0;
 
   constructor(stage: Stage, models: readonly Model[]) {
@@ -151,6 +152,7 @@ class Fleet {
       closes: [],
       isStopping: false,
     };
+    process.copse.onState(() => this.#connectedAt.set(process, stage.now));
     stage.workers.push(worker);
     stage.joinedAt = stage.now;
     for (const model of this.#models) worker.closes.push(model.start(worker));
@@ -232,8 +234,12 @@ class Fleet {
   async #breakLocks() {
     const { hub, admin, holders } = this.#stage.rig;
     const isPlace = (path: string) => /\/(lock|read|write|lease|candidate)-\d+$/.test(path);
+    // After a resume, the watches first have to reach the hub.
+    const isWatching = (process: AppProcess) =>
+      this.#isConnected(process) &&
+      this.#stage.now >= this.#connectedAt.get(process)! + this.#stage.program.delayMs;
     const told = [...holders].filter(
-      ([subject, { process }]) => !subject.startsWith("job") && this.#isConnected(process),
+      ([subject, { process }]) => !subject.startsWith("job") && isWatching(process),
     );
     const places = pathsIn(hub).filter(isPlace);
     // A place may have left by itself meanwhile.
