@@ -412,6 +412,7 @@ export class JobsModel implements Model {
 
   /** L27: a cancelled job keeps its key until its function has ended, or its tombstone's TTL. */
   #isBehindCancelled({ queue, key }: KnownJob): boolean {
+    if (key === undefined || !this.#stage.isCalm) return false;
     return this.#all.some(
       (one) => one.isCancelled && one.queue === queue && one.key === key && this.#hasTombstone(one),
     );
