@@ -38,6 +38,19 @@ it.each(["first", "second"])("a client outlasts a pause in its %s connect", asyn
   expect([link.isFrozen, states]).toEqual([true, []]);
   link.heal();
   await hub.advance(10 * timeoutMs);
-  expect([isAnswered, states[0], states.at(-1)]).toEqual([true, "expired", "connected"]);
+  expect(isAnswered).toBe(true);
+  expect(states).toEqual(which === "first" ? ["expired", "connected"] : ["connected"]);
+  await hub.until(copse.close());
+});
+
+it("a client keeps its new session if keep.save reads the state", async () => {
+  const hub = await testEnsemble();
+  const { ports } = ownPorts((await hub.connect()).clock as ClientPorts);
+  await hub.advance(timeoutMs);
+  const saved: unknown[] = [];
+  const keep = { load: () => null, save: (key: unknown) => void saved.push([key, copse.state]) };
+  const copse: Copse = new Copse(["ws://member-1"], { ports, keep });
+  await hub.advance(timeoutMs);
+  expect([copse.state, saved.length]).toEqual(["connected", 1]);
   await hub.until(copse.close());
 });

@@ -52,20 +52,19 @@ export function lookingSignal({ signal }: AbortController, check: () => unknown)
 
 export class Lifetime {
   readonly #check: () => void;
-  #controller: AbortController = new AbortController();
-  #signal: AbortSignal;
+  #controller!: AbortController;
+  declare signal: AbortSignal;
   #isFinished = false;
+  /** Unlike a read of the signal, a read of this has no effect. */
+  #isEnded = true;
 
   constructor(check: () => void) {
     this.#check = check;
-    this.#signal = lookingSignal(this.#controller, check);
-  }
-
-  get signal(): AbortSignal {
-    return this.#signal;
+    this.renew();
   }
 
   end(reason: unknown): void {
+    this.#isEnded = true;
     this.#controller.abort(reason);
   }
 
@@ -76,8 +75,9 @@ export class Lifetime {
   }
 
   renew(): void {
-    if (this.#isFinished || !this.#signal.aborted) return;
+    if (this.#isFinished || !this.#isEnded) return;
+    this.#isEnded = false;
     this.#controller = new AbortController();
-    this.#signal = lookingSignal(this.#controller, this.#check);
+    this.signal = lookingSignal(this.#controller, this.#check);
   }
 }
