@@ -5,7 +5,6 @@ import { previousVersion } from "../support/older-build.ts";
 import { breaks } from "./breaks.ts";
 
 it("CHANGELOG.md has the upgrade step of each break", () => {
-  const steps = upgradeSteps(previousVersion()).match(/(?<=^- \*\*).+?(?=\*\*)/gm);
-  expect(steps).not.toBeNull();
-  expect(breaks.filter(({ step }) => !steps!.includes(step))).toEqual([]);
+  const steps = upgradeSteps(previousVersion());
+  expect(breaks.filter(({ step }) => !steps.includes(`- **${step}**`))).toEqual([]);
 });

@@ -20,7 +20,7 @@ const lockCount = sized(10_000, 100_000);
 
 export async function serveBuild(command: string, data: string, port: number): Promise<Process> {
   // So that the previous release can open the files too.
-  const flags = ["serve", "--data", data, "--listen", `127.0.0.1:${port}`, "--hold-format", "24"];
+  const flags = ["serve", "--data", data, "--listen", `127.0.0.1:${port}`, "--hold-format", "25"];
   const hub = new Process(process.execPath, [command, ...flags]);
   await hub.printed(/copse serves ws:/);
   return hub;

@@ -7,7 +7,7 @@ import { RecordedMember } from "../../support/recorded-member.ts";
 
 describe.each([
   ["the newest format", {}, txnFormats[1]],
-  ["a held format", { heldFormat: 23 }, 23],
+  ["a held format", { heldFormat: 24 }, 24],
 ] as [string, Partial<MemberOptions>, number][])("a hub with %s", (_, options, format) => {
   it.each([
     { op: "create", path: "/a" },

@@ -156,7 +156,7 @@ it("[F1] an upgrade and a downgrade leave a session its lock, and a subscriber e
 }, async () => {
   if (!hasCommit("a rolling upgrade", commit)) return;
   const older = buildCommit(commit);
-  const flags = ["--hold-format", "24"];
+  const flags = ["--hold-format", "25"];
   const ensemble = await EnsembleProcesses.start(3, { command: older, flags });
   const client = await connect(ensemble.urls);
   await client.create("/written-before", "kept");

@@ -228,7 +228,7 @@ describe("a single member that was stopped in order", () => {
     const older = await bundleCommit(previousCommit());
     const { data, url, words } = await single();
     for (const [at, build] of [command, older, command].entries()) {
-      const hub = await started([...words, "--hold-format", "24"], build);
+      const hub = await started([...words, "--hold-format", "25"], build);
       if (at > 0) expect(await read(url)).toBe(String(at - 1));
       await write(url, String(at));
       await stop(hub);
