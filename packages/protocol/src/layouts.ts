@@ -20,6 +20,7 @@ export * from "./layouts/hash.ts";
 export {
   errorPatternOf,
   forgivenStopsMax,
+  type GroupNote,
   isJobPath,
   type JobNote,
   jobDelayedAt,

@@ -1,11 +1,12 @@
 /**
- * Finds the hub's note on a job, and the job of a note (SPEC.md, L19).
+ * Finds the hub's note on a job or a group, and the subject of a note (SPEC.md, L19 and L28).
  *
  * Notes are znodes, so that snapshots contain them. They are below `/copse` and hidden, because
  * programs list, copy, limit and delete their queues, and expect only their own znodes there.
  *
  * Invariants:
- * - A note's name has its job's czxid and path, so no other job can have that note.
+ * - The name of a job's note has the job's czxid and path, so no other job can have that note.
+ * - The name of a group's note begins with `+`, so it is sorted before the notes of all jobs.
  * - No request can name a note, because its path is not a valid one.
  */
 import { documentIn, nameOf, reservedRoot } from "@copse/protocol";
@@ -19,14 +20,37 @@ const noNote: JobNote = {};
 /** Stands for `/`. No path contains it, so nothing needs escaping. */
 const separator = "\x7f";
 
+const groupMark = "+";
+/** Ends the folder's path in the name of a group's note. No path has an empty name. */
+const pathEnd = separator + separator;
+
 export function noteNameOf(job: Znode): string {
   return job.czxid + pathOf(job).replaceAll("/", separator);
+}
+
+/** @param group as `+GROUP` */
+export function groupNoteNameOf(folder: Znode, group: string): string {
+  return groupMark + pathOf(folder).replaceAll("/", separator) + pathEnd + group;
+}
+
+/** The notes of the groups in this folder of jobs. */
+export function* groupNotesOf(folder: Znode): Generator<Znode> {
+  const prefix = groupNoteNameOf(folder, "");
+  for (const note of notesBeside(folder)?.children?.after(prefix) ?? []) {
+    if (!note.name.startsWith(prefix)) return;
+    yield note;
+  }
+}
+
+/** Empty for the note of a job. */
+export function groupNotedBy({ name }: Znode): string {
+  return name.startsWith(groupMark) ? name.slice(name.indexOf(pathEnd) + pathEnd.length) : "";
 }
 
 /** Also for a job that has just left the tree. */
 export function noteZnodeOf(job: Znode): Znode | undefined {
   const notes = notesBeside(job);
-  if (!notes?.children?.size) return undefined;
+  if (!notes?.children?.size || notes.children.last!.name.startsWith(groupMark)) return undefined;
   // Most jobs have no note, and their paths need not be built.
   const prefix = job.czxid + separator;
   const [next] = notes.children.copyAfter(prefix, 1);
@@ -38,15 +62,18 @@ export function noteOf(job: Znode): JobNote {
   return value ? (documentIn(value) as JobNote) : noNote;
 }
 
-/** Undefined unless the znode is a note, and its job is in the tree. */
-export function jobNotedBy(znode: Znode): Znode | undefined {
+/** The job of a note, or the folder of a group's note. Undefined if that is not in the tree. */
+export function notedBy(znode: Znode): Znode | undefined {
   if (znode.parent?.name !== notesName || znode.parent !== notesBeside(znode)) return undefined;
   let found: Znode | undefined = rootOf(znode);
-  for (const name of znode.name.split(separator).slice(1)) found = found?.child(name);
+  for (const name of znode.name.split(separator).slice(1)) {
+    if (name === "") break;
+    found = found?.child(name);
+  }
   return found;
 }
 
-function notesBeside(znode: Znode): Znode | undefined {
+export function notesBeside(znode: Znode): Znode | undefined {
   return rootOf(znode).child(reservedName)?.child(notesName);
 }
 

@@ -61,12 +61,15 @@ const snapshotFormat = {
   rooms: 11,
   /** Jobs wait for their groups, which a build without groups would run side by side. */
   jobGroups: 12,
+  /** Groups take turns, so a build without turns would choose other jobs. */
+  turns: 13,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (tree.jobs.usesTurns) return snapshotFormat.turns;
   if (tree.jobs.usesGroups) return snapshotFormat.jobGroups;
   if (tree.rooms > 0) return snapshotFormat.rooms;
   if (hasSaslRules(tree.find(rulesPath)?.value ?? null)) return snapshotFormat.saslRules;
@@ -340,6 +343,7 @@ export class SnapshotLoader {
     }
     this.#isHeadRead = true;
     this.#tree.jobs.usesGroups = head.format >= snapshotFormat.jobGroups;
+    this.#tree.jobs.usesTurns = head.format >= snapshotFormat.turns;
     this.#tree.zxid = head.zxid;
     this.#tree.index = head.index;
     this.#tree.time = head.time;

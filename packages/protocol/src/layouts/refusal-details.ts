@@ -37,7 +37,8 @@ const wordings: Readonly<Record<RefusalKind, RegExp>> = {
   "path-limit": /^(?:[\w.[\] ]+: )*a path has at most \d+ (?<unit>\w+)/,
   "jobs-max": /^the queue is full: \d+ jobs are waiting/,
   quota: /^the quota of (?<quota>\/.*) is used up/s,
-  "quota-for-jobs": /^the queue is full: [^/]* the quota of (?<quota>\/.*)/s,
+  "quota-for-jobs":
+    /^the queue is full: [^/]* the quota of (?<quota>\/.*?)(?:; to discard the failed jobs|$)/s,
   "session-budget": /^a session has at most \d+ (?<unit>ephemerals)/,
   "caller-budget": /^the creator has at most \d+ (?<unit>\w+)/,
   "creator-budget": /^its creator has at most \d+ (?<unit>\w+)/,
@@ -71,5 +72,8 @@ export function refusalDetails(message: string | null): RefusalDetails {
 
 /** The message without the counts that differ between refusals of one cause. */
 export function withoutCounts(message: string): string {
-  return message.replace(/\d+ unfinished and \d+ failed |; this one would.*/, "");
+  return message.replace(
+    /\d+ unfinished and \d+ failed |\d+ (?=jobs are waiting or running in)|, and \d+ in others|; this one would.*/,
+    "",
+  );
 }
