@@ -20,7 +20,6 @@ export * from "./layouts/hash.ts";
 export {
   errorPatternOf,
   forgivenStopsMax,
-  type GroupNote,
   isJobPath,
   type JobNote,
   jobDelayedAt,

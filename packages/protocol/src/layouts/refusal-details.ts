@@ -72,8 +72,5 @@ export function refusalDetails(message: string | null): RefusalDetails {
 
 /** The message without the counts that differ between refusals of one cause. */
 export function withoutCounts(message: string): string {
-  return message.replace(
-    /\d+ unfinished and \d+ failed |\d+ (?=jobs are waiting or running in)|, and \d+ in others|; this one would.*/,
-    "",
-  );
+  return message.replace(/\d+ unfinished and \d+ failed |; this one would.*/, "");
 }

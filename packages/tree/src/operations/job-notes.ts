@@ -9,13 +9,7 @@
  *   no quota or budget counts a note.
  */
 import { reservedRoot, textValue, type Value } from "@copse/protocol";
-import {
-  folderName,
-  type GroupNote,
-  type JobNote,
-  jobSuffixIn,
-  suffixParts,
-} from "@copse/protocol/layouts";
+import { folderName, type JobNote, jobSuffixIn, suffixParts } from "@copse/protocol/layouts";
 import { open } from "../access/acl.ts";
 import { txnFormat } from "../formats.ts";
 import { holdOf, leasePathsOf, namesake } from "../job-znodes.ts";
@@ -44,7 +38,7 @@ export function endTurn(work: Work, { name, parent }: Znode, jobsMin: number): v
   writeNote(work, groupNoteNameOf(parent!, group), { turn: parent!.creations - 1 });
 }
 
-function writeNote(work: Work, name: string, content: JobNote | GroupNote): void {
+function writeNote(work: Work, name: string, content: JobNote): void {
   const { tree } = work;
   const value = textValue(JSON.stringify(content), Number.POSITIVE_INFINITY) as Value;
   const path = `${notesRoot}/${name}`;
