@@ -87,11 +87,24 @@ it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
     await worker.close();
     expect(count).toBeGreaterThan(170);
     await expect(put()).rejects.toThrow(`${count} failed jobs have nearly used up`);
+    await expect(put()).rejects.toThrow("copse jobs /q --discard all");
     await lock(copse, "/locks/a", { data: "holder" });
     for (let other = 0; other < 5; other++) await workQueue(copse, "/other").put("x".repeat(100));
     const { children } = await copse.children("/q/failed");
     await Promise.all(children.map((name) => retryJob(copse, "/q", name)));
     expect(await jobs.size()).toBe(count);
+  },
+);
+
+it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
+  "[L16] the large group is refused before the other groups of its creator: %o",
+  async (budget) => {
+    const [, copse] = await clientsOf({ classes: { anonymous: budget, admin: budget } });
+    const put = (group?: string) => workQueue(copse, "/q").put("x".repeat(100), { group });
+    const results = await Promise.allSettled(Array.from({ length: 200 }, () => put("large")));
+    expect(results.findIndex(({ status }) => status === "rejected")).toBeGreaterThan(170);
+    for (const group of ["a", "b", "b", undefined]) await put(group);
+    await expect(put("large")).rejects.toThrow(/0 failed jobs .* budget of [^;]*$/);
   },
 );
 
@@ -108,7 +121,7 @@ it("[L16] failed jobs leave room in a quota that their queue shares", async () =
   expect((await copse.exists("/q/failed"))!.numChildren).toBeGreaterThan(35);
 });
 
-it.each(["delayJob", "returnJob", "startJob"] as const)(
+it.each(["delayJob", "snoozeJob", "returnJob", "startJob"] as const)(
   "[L13] [L19] %s needs the lease, and the permission to write the job",
   async (op) => {
     const [owner, worker] = await clientsOf();

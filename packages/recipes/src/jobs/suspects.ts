@@ -8,17 +8,17 @@
  *   its client, apart from turns that are older than `apartMs`.
  * - The other suspects stay in the queue, where they lose no attempt and any worker can take them.
  * - Turns that follow each other are a *series*, which is logged once.
- * - Until it has used half of its attempts, a suspect holds back only jobs of its own worker, and
- *   only in the first `holdMs` of a series.
+ * - Until it has used half of its attempts or crashes, a suspect holds back only jobs of its own
+ *   worker, and only in the first `holdMs` of a series.
  */
 import { type Copse, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
 import { warn } from "../waiting/report.ts";
-import type { JobAttempt } from "./attempt.ts";
+import type { AttemptTerms, JobAttempt } from "./attempt.ts";
 import type { JobLease } from "./lease.ts";
 
-/** The hub counts crashes up to this number, so a take that allows as many skips no job. */
-export const crashesMax = 2;
+/** The hub sorts jobs by up to this many crashes, so a take that allows as many skips no job. */
+export const interruptionsMax = 2;
 /** With the hub's tick and a reconnect, the jobs that were held back start within a minute. */
 export const holdMs = 55_000;
 /** A suspect may be waiting for one of another queue, so it can't hold that back for ever. */
@@ -59,15 +59,17 @@ function turnOf(copse: Copse): AbortSignal | undefined {
 export class Suspects {
   readonly #copse: Copse;
   readonly #attemptsMax: number;
+  readonly #crashesMax: number;
   /** A job with at most this many crashes is no suspect. */
   readonly #harmless: number;
   #turn: SuspectTurn | undefined;
   #series: SuspectSeries | undefined;
   #areWaiting = false;
 
-  constructor(copse: Copse, attemptsMax: number) {
+  constructor(copse: Copse, { attemptsMax, crashesMax }: AttemptTerms) {
     this.#copse = copse;
     this.#attemptsMax = attemptsMax;
+    this.#crashesMax = crashesMax;
     this.#harmless = attemptsMax > 2 ? 1 : 0;
   }
 
@@ -81,8 +83,11 @@ export class Suspects {
     onAbort(shared.signal, this.#copse.clock.after(apartMs, share));
     onAbort(over.signal, share);
     lease.tenure.atEnd(() => this.#endTurn(lease));
+    // These terms make the hub count the job's crashes (L29).
+    if (this.#crashesMax < this.#attemptsMax)
+      return { interruptionsMax: this.#crashesMax - 1, trialAt: this.#crashesMax };
     const trialAt = Number.isSafeInteger(this.#attemptsMax) ? this.#attemptsMax : undefined;
-    return { interruptionsMax: crashesMax, trialAt };
+    return { interruptionsMax, trialAt };
   }
 
   /** Call it with the answer to each take. */
@@ -109,6 +114,7 @@ export class Suspects {
     const series = this.#seriesFor(lease);
     onAbort(turn.over.signal, () => (series.endsAt = clock.now() + holdMs));
     if (count - 1 >= Math.min(this.#attemptsMax / 2, sharedAttemptsMax)) return series;
+    if (lease.crashes >= this.#crashesMax / 2) return series;
     turn.share();
     // The job may need another suspect in order to finish in time.
     const leftMs = Math.max(0, series.startedAt + Math.min(holdMs, leaseMs / 2) - clock.now());
