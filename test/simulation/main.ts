@@ -1,6 +1,7 @@
 import { runMixed } from "./mixed.ts";
 import { runRecipes } from "./recipes.ts";
 import { type RunReport, runSeed } from "./run.ts";
+import { runTenants } from "./tenants.ts";
 
 export { runCanaries } from "./canaries.ts";
 export { parseJepsenHistory } from "./checkers/jepsen-history.ts";
@@ -13,6 +14,7 @@ export { runProgress } from "./progress.ts";
 export { runRecipes } from "./recipes.ts";
 export { runRenewals } from "./renewals.ts";
 export { type RunReport, runSeed } from "./run.ts";
+export { runTenants } from "./tenants.ts";
 
 /** Returns true if no seed failed. */
 export async function simulate(options: {
@@ -20,6 +22,7 @@ export async function simulate(options: {
   seed?: number;
   isVerbose?: boolean;
   areRecipes?: boolean;
+  areTenants?: boolean;
   isMixed?: boolean;
   losesDisks?: boolean;
   members?: number;
@@ -29,6 +32,7 @@ export async function simulate(options: {
     seed: first = Date.now() % 1_000_000_000,
     isVerbose = false,
     areRecipes = false,
+    areTenants = false,
     isMixed = false,
     losesDisks,
     members,
@@ -37,6 +41,7 @@ export async function simulate(options: {
     isMixed ? runMixed(seed, members, losesDisks) : runSeed(seed, members, undefined, losesDisks);
   const flags = [
     areRecipes && "--recipes ",
+    areTenants && "--tenants ",
     isMixed && "--mixed ",
     losesDisks && "--lost-disks ",
     members && `--members ${members} `,
@@ -46,7 +51,7 @@ export async function simulate(options: {
   const sums = { simulatedMs: 0, operations: 0, entries: 0, terms: 0 };
   const startedAt = performance.now();
   for (let seed = first; seed < first + seeds; seed++) {
-    const report = await (areRecipes ? runRecipes(seed) : run(seed));
+    const report = await (areRecipes ? runRecipes : areTenants ? runTenants : run)(seed);
     for (const [name, count] of Object.entries(report.faults))
       faults[name] = (faults[name] ?? 0) + count;
     for (const name of Object.keys(sums) as (keyof typeof sums)[]) sums[name] += report[name];

@@ -35,13 +35,16 @@ async function checkHistory() {
 }
 
 async function simulate() {
-  const isMixed = given.includes("--mixed");
-  if (isMixed || given.includes("--recipes")) {
+  const [isMixed, areRecipes, areTenants] = ["--mixed", "--recipes", "--tenants"].map((name) =>
+    given.includes(name),
+  );
+  if (isMixed || areRecipes || areTenants) {
     // The code that bundles a release imports the built packages.
     await import("../../scripts/build.js");
     const file = resolve(import.meta.dirname, "released-build.ts");
     const { module } = await runnerImport(file, { logLevel: "error" });
-    await (isMixed ? module.provideReleasedBuild() : module.provideReleasedClient());
+    if (!areRecipes) await module.provideReleasedBuild();
+    if (!isMixed) await module.provideReleasedClient();
   }
   const { simulate: run } = await load();
   return (await run({
@@ -51,7 +54,8 @@ async function simulate() {
     isMixed,
     losesDisks: given.includes("--lost-disks") || undefined,
     members: flag("members", undefined),
-    areRecipes: given.includes("--recipes"),
+    areRecipes,
+    areTenants,
   }))
     ? 0
     : 1;

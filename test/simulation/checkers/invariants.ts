@@ -68,6 +68,8 @@ export class Invariants implements EnsembleWatcher {
   /** At its first turn as leader of its term. */
   onLeader: (node: SimulatedMember) => void = () => {};
   onDelivery: (connection: ClientConnection, text: string) => void = () => {};
+  /** After `reference` has applied the txn. */
+  onApplied: (txn: Txn, applied: TxnResult) => void = () => {};
   /** Beginning with index 2. */
   readonly committed: Entry[] = [];
   readonly reference: Tree = new Tree();
@@ -320,6 +322,7 @@ export class Invariants implements EnsembleWatcher {
         applied,
         at: this.#world.now,
       });
+      this.onApplied(txn, applied);
       if (txn.kind === "expire" && applied.outcome === "done") this.#checkExpiry(txn.session);
     }
     this.reference.index = entry.index;

@@ -183,6 +183,22 @@ const list = [
       },
     ],
   },
+  {
+    name: "R16",
+    what: "a failed attempt does not end its group's turn",
+    runs: "runTenants",
+    violates: /^S27:/,
+    patches: [
+      { file: `${tree}/operations/job-failures.ts`, from: "endTurn(work, job, 1);", to: "" },
+    ],
+  },
+  {
+    name: "R17",
+    what: "a member that loads a snapshot forgets the turns of groups",
+    runs: "runTenants",
+    violates: /^S6:/,
+    patches: [{ file: `${tree}/job-index.ts`, from: "of groupNotesOf(folder))", to: "of [])" }],
+  },
 ];
 
 export const recipeMutations = list.map((mutation) => ({ runs: "runRecipes", ...mutation }));
