@@ -1,4 +1,4 @@
-/** Bundles the last release for `mixed.ts`, `recipes.ts` and `tenants.ts`, which run in another bundle. */
+/** Bundles the last release for the simulations with mixed builds, which run in another bundle. */
 import { bundleCode, previousCommit } from "../support/older-build.ts";
 import { bundlePreviousClient } from "../support/previous-client.ts";
 

@@ -16,8 +16,8 @@ const path = "/queue";
 const faultsMs = 12_000;
 const healedMs = 240_000;
 const jobsMax = 150;
-/** The first tenant puts half of all jobs. */
-const tenants = ["a", "a", "a", "a", "a", "b", "c", "d", "e", undefined];
+/** The first tenant puts the most jobs. */
+const tenants = [..."aaabcdefg", undefined];
 const present = { Copse, workQueue };
 
 /** Without the variable, as for mutations, this build stands in for the last release. */
@@ -146,7 +146,7 @@ class Service {
       if (this.#put.size > 0) calls.push(cancelOne());
       for (const result of await Promise.allSettled(calls))
         if (result.status === "rejected" && !isCopseError(result.reason)) throw result.reason;
-      await this.#pause(1_500);
+      await this.#pause(800);
     }
     this.hasPutAll = true;
   }

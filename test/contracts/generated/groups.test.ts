@@ -24,11 +24,11 @@ const nothingElse = {
 };
 
 it.runIf(hasCommit("the previous release's workers", previousCommit())).each([false, true])(
-  "G7: a group's jobs run one at a time, in order, and none is lost (failures: %s)",
+  "G7: a group's jobs run one at a time, in order and in turns, and none is lost (failures: %s)",
   { timeout },
   async (hasFailures) => {
     const released = await previousClient();
-    let done = 0;
+    let [done, turns] = [0, 0];
     const holds = fc.asyncProperty(programs(hasFailures), async (program) => {
       const outcome = await run({ ...program, ...nothingElse }, build, {
         released,
@@ -36,8 +36,10 @@ it.runIf(hasCommit("the previous release's workers", previousCommit())).each([fa
       });
       expect(outcome.violations).toEqual({});
       done += outcome.done["groups"] ?? 0;
+      turns += outcome.done["turns"] ?? 0;
     });
     await fc.assert(holds, { numRuns: sized(15, 200), endOnFailure: true });
     expect(done).toBeGreaterThan(100);
+    expect(turns).toBeGreaterThan(0);
   },
 );

@@ -21,6 +21,8 @@ interface KnownJob {
   dueAt: number;
   finishes: number;
   crashes: number;
+  /** The failed attempts that the hub is known to have stored. */
+  reported: number;
   isHandedBack: boolean;
   /** The czxids of its leases, and of those among them that an orderly stop has ended. */
   readonly attempts: Set<number>;
@@ -108,19 +110,33 @@ export class JobsModel implements Model {
     return Math.max(...own.map(({ path }) => this.#countAfterCrashes(path)));
   }
 
-  /** The number of a job's latest attempt, or 0 after too few crashes to make it a suspect. */
+  /**
+   * The number of a job's latest attempt, or 0 after too few crashes to make it a suspect. A job
+   * that is short of crashes counts like a job that is as short of attempts.
+   */
   #countAfterCrashes(path: string): number {
     const job = this.#tree.find(path);
     const { crashes = 0, returns = 0 } = job === undefined ? {} : noteOf(job);
     if (crashes < (this.#attemptsMax > 2 ? 2 : 1)) return 0;
-    const { version, mzxid } = job!;
+    const { version, aversion, mzxid } = job!;
     const lease = this.#tree.find(path.replace("/jobs/", "/leases/"));
     const isReserved = lease?.kind.owner != null && lease.czxid > mzxid;
-    return version - returns + (isReserved ? 1 : 0);
+    const count = version - returns + (isReserved ? 1 : 0);
+    const crashed = Math.min(crashes, count - 1 - aversion);
+    if (crashed >= this.#crashesMax - 1) return Math.max(count, this.#attemptsMax);
+    return crashed >= this.#crashesMax / 2 ? Math.max(count, this.#shortFrom) : count;
   }
 
   get #attemptsMax(): number {
+    return this.#stage.program.jobs.attemptsMax ?? 12;
+  }
+
+  get #crashesMax(): number {
     return this.#stage.program.jobs.attemptsMax ?? 5;
+  }
+
+  #isLast({ path, attempt }: ExtendableJob): boolean {
+    return Math.max(attempt, this.#countAfterCrashes(path)) >= this.#attemptsMax;
   }
 
   /** From this attempt on, a turn has no time limit. */
@@ -169,7 +185,7 @@ export class JobsModel implements Model {
     const safeMs = Math.min(pauseMs, (program.jobs.leaseMs ?? Number.POSITIVE_INFINITY) / 2);
     const isAfterPause = series !== undefined && now >= series.since + safeMs;
     const isNew = this.#countAfterCrashes(crasher.path) === 0;
-    return job.attempt >= this.#attemptsMax && (known.isHandedBack || (isAfterPause && isNew));
+    return this.#isLast(job) && (known.isHandedBack || (isAfterPause && isNew));
   }
 
   /** J6: a client that has a suspect leaves the other jobs of a crash in the queue. */
@@ -245,8 +261,9 @@ export class JobsModel implements Model {
   }
 
   /** A job that is still open has no attempt that succeeded, so each threw or was interrupted. */
-  #isUsedUp({ attempts, forgiven }: KnownJob): boolean {
-    return attempts.size - forgiven.size >= this.#attemptsMax;
+  #isUsedUp({ attempts, forgiven, reported }: KnownJob): boolean {
+    const counted = attempts.size - forgiven.size;
+    return counted >= this.#attemptsMax || counted - reported >= this.#crashesMax;
   }
 
   #expectRetry({ known, job }: Attempt): void {
@@ -264,7 +281,7 @@ export class JobsModel implements Model {
     await stage.useDependency(worker);
     if (known.body === "crashes" && job.attempt < 12) {
       await stage.work(worker, 100);
-      if (!job.signal.aborted && ++known.crashes > this.#attemptsMax)
+      if (!job.signal.aborted && ++known.crashes > this.#crashesMax)
         stage.violate("safe", "a job exceeds attemptsMax");
       for (const other of this.#runningIn(worker))
         other.known.isExposed ||= this.#isExposed(other, known);
@@ -272,7 +289,7 @@ export class JobsModel implements Model {
     }
     if (known.body === "hands back once" && !known.isHandedBack) {
       known.isHandedBack = true;
-      known.isExposed ||= stage.hasFailed && job.attempt >= this.#attemptsMax;
+      known.isExposed ||= stage.hasFailed && this.#isLast(job);
       this.#expectRetry(attempt);
       if (!worker.isStopping && !stage.hasFailed) known.notBefore = stage.now + retryMs;
       this.#handingBack.add(known);
@@ -316,6 +333,7 @@ export class JobsModel implements Model {
       dueAt,
       finishes: 0,
       crashes: 0,
+      reported: 0,
       isHandedBack: false,
       attempts: new Set<number>(),
       forgiven: new Set<number>(),
@@ -444,7 +462,10 @@ export class JobsModel implements Model {
       // A worker may fail before it hears of its lease.
       const lease = this.#tree.find(known.path.replace("/jobs/", "/leases/"));
       if (lease?.kind.owner != null) known.attempts.add(lease.czxid);
-      if (this.#isIn("jobs", known)) continue;
+      if (this.#isIn("jobs", known)) {
+        known.reported = this.#tree.find(known.path)!.aversion;
+        continue;
+      }
       this.#open.delete(known);
       if (!this.#isIn("failed", known)) {
         if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);

@@ -34,7 +34,7 @@ export class TurnsCheck {
       if (job.name < (this.#newest.get(group) ?? "")) violate("S27", `${job.name} is overtaken`);
       this.#newest.set(group, job.name);
     }
-    const ready = (txn.format ?? 0) < txnFormat.fairGroups ? [] : this.#readyIn(tree);
+    const ready = (txn.format ?? 0) < txnFormat.fairGroups ? [] : readyJobsIn(tree, this.#path);
     // The repeat of an interrupted first attempt may belong to the same turn.
     const isRepeat = job.version === 2 && job.aversion === 0;
     this.#passed = new Map(ready.map((first) => [first, this.#passed.get(first) ?? new Set()]));
@@ -45,22 +45,22 @@ export class TurnsCheck {
     }
     if (ready.length > 0) this.contested++;
   }
+}
 
-  /** Without suspects, which a worker may leave in the queue (J6). */
-  #readyIn(tree: Tree): Znode[] {
-    const leases = tree.find(`${this.#path}/leases`)!;
-    const isFree = ({ name }: Znode): boolean => {
-      const hold = leases.child(name);
-      return hold === undefined || (hold.kind.ttl > 0 && hold.mtime + hold.kind.ttl <= tree.time);
-    };
-    const busy = [...leases.children!.after(null)]
-      .filter(({ name, kind }) => kind.owner !== null || name.startsWith("cancelled-"))
-      .map(({ name }) => jobGroupIn(name.replace("cancelled-", "")));
-    const jobs = tree.find(`${this.#path}/jobs`)!.children!.after(null);
-    return [...Map.groupBy(jobs, ({ name }) => jobGroupIn(name))].flatMap(([group, own]) => {
-      const first = own.find(({ version }) => version > 0) ?? own.find(isFree);
-      if (group === undefined || busy.includes(group) || first === undefined) return [];
-      return isFree(first) && (noteOf(first).crashes ?? 0) < 2 ? [first] : [];
-    });
-  }
+/** The first job of each group that may start, without suspects, which a worker may skip (J6). */
+export function readyJobsIn(tree: Tree, path: string): Znode[] {
+  const leases = tree.find(`${path}/leases`);
+  const isFree = ({ name }: Znode): boolean => {
+    const hold = leases?.child(name);
+    return hold === undefined || (hold.kind.ttl > 0 && hold.mtime + hold.kind.ttl <= tree.time);
+  };
+  const busy = [...(leases?.children?.after(null) ?? [])]
+    .filter(({ name, kind }) => kind.owner !== null || name.startsWith("cancelled-"))
+    .map(({ name }) => jobGroupIn(name.replace("cancelled-", "")));
+  const jobs = tree.find(`${path}/jobs`)?.children?.after(null) ?? [];
+  return [...Map.groupBy(jobs, ({ name }) => jobGroupIn(name))].flatMap(([group, own]) => {
+    const first = own.find(({ version }) => version > 0) ?? own.find(isFree);
+    if (group === undefined || busy.includes(group) || first === undefined) return [];
+    return isFree(first) && (noteOf(first).crashes ?? 0) < 2 ? [first] : [];
+  });
 }
