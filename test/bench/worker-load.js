@@ -133,6 +133,8 @@ const kinds = {
     return flowing(put, work);
   },
   "workQueue, backlog": async () => draining(await ownQueue()),
+  "workQueue, backlog in 1 000 groups": async () =>
+    draining(await ownQueue(() => ({ group: `tenant-${keys++ % 1_000}` }))),
   "BullMQ, backlog": () => draining(bullQueue()),
   "workQueue, bulk": async () => putting(await ownQueue()),
   "BullMQ, bulk": () => putting(bullQueue()),
@@ -153,11 +155,11 @@ async function inGroups(count) {
   );
 }
 
-async function ownQueue() {
+async function ownQueue(termsOf = () => ({})) {
   const path = `/jobs/bench-${process.pid}`;
   const jobs = workQueue(await hub(), path, { jobsMax: Number.POSITIVE_INFINITY });
   return {
-    putAll: () => Promise.all(Array.from({ length: bulkSize }, () => jobs.put(data()))),
+    putAll: () => Promise.all(Array.from({ length: bulkSize }, () => jobs.put(data(), termsOf()))),
     work: (run, concurrency) => jobs.work(run, { concurrency }),
   };
 }

@@ -77,6 +77,7 @@ export async function withServers(
 const isStarted = ([, servers]) => servers !== null;
 const titleOf = ([kind, , build]) => (build === undefined ? kind : `${kind}, ${build}`);
 const rateAndCpu = ({ ms, servers, client }) => [1_000 / ms, servers, client].map(Math.round);
+const shown = (result) => rateAndCpu(result).map((figure) => (Number.isNaN(figure) ? "" : figure));
 
 /** Returns the lines of a table. */
 export async function measureLocks(options) {
@@ -127,17 +128,22 @@ async function leaderFirst(hub) {
 export async function measureGroups(options) {
   const kinds = [
     "",
+    ", backlog",
+    ", backlog in 1 000 groups",
     ", 1 000 groups",
     ", 10 000 groups",
     ", groups behind 100 000 jobs of a busy group",
   ];
-  return withServers({ ...options, hasEarlier: false }, 1, 1, async (hub, redis) => {
+  return withServers(options, 1, 1, async (hub, redis, earlier) => {
     const loads = [
-      ...kinds.map((kind) => [`workQueue${kind}`, hub]),
+      ...kinds.flatMap((kind) => [
+        [`workQueue${kind}`, hub],
+        [`workQueue${kind}`, earlier, "earlier"],
+      ]),
       ["GroupMQ, 1 000 groups", redis],
     ].filter(isStarted);
     const results = await compare(loads, [16], options);
-    const lines = results.map(([result], at) => [titleOf(loads[at]), ...rateAndCpu(result)]);
+    const lines = results.map(([result], at) => [titleOf(loads[at]), ...shown(result)]);
     return [
       ["jobs on one server, 16 loops", "a second", "µs of the server", "µs of the client"],
       ...lines,
@@ -154,10 +160,7 @@ export async function measureJobs(options) {
         const loads = all.filter(isStarted);
         for (const [at, results] of (await compare(loads, loopCounts, options)).entries())
           for (const [row, result] of results.entries()) {
-            const figures = rateAndCpu(result).map((figure) =>
-              Number.isNaN(figure) ? "" : figure,
-            );
-            lines.push([titleOf(loads[at]), members, loopCounts[row], ...figures]);
+            lines.push([titleOf(loads[at]), members, loopCounts[row], ...shown(result)]);
           }
       };
       const beside = (what) => [
