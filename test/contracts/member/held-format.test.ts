@@ -8,14 +8,18 @@ import { describe, expect, it } from "vitest";
 
 async function ensemble(format: number | null) {
   const nodes = new Map<string, SimulatedMember>();
-  let onFrame = (_: string): void => {};
+  let lostPart: string | null = null;
   const hub = new TestEnsemble({
     members: 3,
     watcher: {
       turned: (node) => void nodes.set(node.id, node),
       sent: () => {},
       toServer: () => {},
-      toClient: (_, text) => onFrame(text),
+      toClient: ({ events }, text) => {
+        if (lostPart === null || !text.includes(lostPart)) return;
+        lostPart = null;
+        events.received = () => {};
+      },
     },
   });
   const hold = async (heldFormat: number | null) => {
@@ -27,19 +31,9 @@ async function ensemble(format: number | null) {
   await hub.elected();
   await hold(format);
   const copse = await hub.connect({ member: "1" });
-  /** Cuts the client off before it gets a frame with this text. */
-  const loseReply = (part: string) => {
-    onFrame = (text) => {
-      if (!text.includes(part)) return;
-      onFrame = () => {};
-      hub.cutOff(copse);
-    };
-  };
-  const reconnect = () => {
-    hub.dropConnections(copse);
-    hub.heal();
-  };
-  return { hub, copse, jobs: workQueue(copse, "/q"), hold, loseReply, reconnect };
+  /** The client gets neither the next frame with this text, nor a later frame of its connection. */
+  const loseReply = (part: string) => (lostPart = part);
+  return { hub, copse, jobs: workQueue(copse, "/q"), hold, loseReply };
 }
 
 const writes: Record<string, (copse: Copse) => Promise<() => Promise<unknown>>> = {
@@ -57,25 +51,26 @@ describe.each([
   ["snooze", 25],
 ])("[F1] a %s under --hold-format %i", (call, format) => {
   it("is refused for good, also if the reply is lost, and names the member", async () => {
-    const { hub, copse, loseReply, reconnect } = await ensemble(format);
+    const { hub, copse, loseReply } = await ensemble(format);
     const write = await hub.until(writes[call]!(copse));
     loseReply("UNIMPLEMENTED");
     const calls = Promise.all([write().catch((error) => error), copse.create("/later")]);
     await hub.advance(100);
-    reconnect();
+    hub.dropConnections(copse);
     const [refusal] = await hub.until(calls);
     expect(refusal).toMatchObject({ code: "UNIMPLEMENTED" });
     expect(String(refusal)).toContain(`member 2 holds the hub at format ${format}`);
   });
 
   it("gets its lost reply if it was applied before the hub was held", async () => {
-    const { hub, copse, hold, loseReply, reconnect } = await ensemble(null);
+    const { hub, copse, hold, loseReply } = await ensemble(null);
     const write = await hub.until(writes[call]!(copse));
     loseReply('"zxid"');
     const written = write();
     await hub.advance(100);
+    hub.cutOff(copse);
     await hold(format);
-    reconnect();
+    hub.heal();
     await hub.until(written);
     const { waiting, retrying } = await countJobs(copse, "/q");
     expect([waiting, retrying]).toEqual(call === "put" ? [1, 0] : [0, 1]);
