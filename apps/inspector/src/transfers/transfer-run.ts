@@ -7,7 +7,7 @@
  */
 import { readExport, writeImport } from "@copse/analysis/transfer";
 import { type Copse, isCopseError } from "@copse/client";
-import { contentsOf, patiently } from "@copse/client/internal";
+import { contentsOf, delayedJobOf, inWritingOrder, patiently } from "@copse/client/internal";
 import { absolutePath } from "@copse/client/path";
 import {
   type CarriedZnode,
@@ -41,7 +41,8 @@ export class TransferRun {
   #isUnsure = false;
 
   constructor(plan: TransferPlan, conflict: Conflict) {
-    this.plan = plan;
+    // `done` counts the znodes in this order.
+    this.plan = { ...plan, znodes: inWritingOrder(plan.znodes) };
     // The znodes that a move finds are those of an interrupted move.
     this.#conflict = plan.what === "move" && plan.present.length > 0 ? "skip" : conflict;
   }
@@ -112,7 +113,7 @@ export class TransferRun {
     }
   }
 
-  /** Children first. */
+  /** Children first. A job goes in the txn of its delay, or a worker would start it. */
   async #deleteSource(copse: Copse, signal: AbortSignal): Promise<void> {
     const source = this.plan.source!;
     const copy = await readExport(copse, this.plan.top).catch(orMissing(noContents));
@@ -132,19 +133,22 @@ export class TransferRun {
       !left.znodes.every((one) => copied.has(stateOf(one)))
     )
       throw changedMeanwhile;
-    const doomed = left.znodes.toReversed().map(({ path, read }) => {
+    const ordered = inWritingOrder(left.znodes).toReversed();
+    const doomed = ordered.map(({ path, read }) => {
       const [czxid, version] = read!.split(" ").map(Number) as [number, number];
       return { path: absolutePath(source, path), czxid, version };
     });
     for (let [at, count] = [0, deletedAtOnce]; at < doomed.length;) {
       signal.throwIfAborted();
       this.phase = "deleting";
-      const batch = doomed.slice(at, at + count);
+      const [last, next] = ordered.slice(at + count - 1, at + count + 1);
+      const needsNext = next !== undefined && delayedJobOf(next) === last!.path;
+      const batch = doomed.slice(at, at + count + Number(needsNext));
       const ops = batch.map(({ path, version }) => ({ op: "delete", path, version }) as const);
       const guard = batch.slice(-guardsMax).map(({ path, czxid }) => ({ path, czxid }));
       try {
         await patiently(() => copse.multi(ops, { guard }));
-        at += count;
+        at += batch.length;
       } catch (error) {
         // An identity may have a lower limit for a txn.
         if (isCopseError(error, "TOO_LARGE") && count > 1) count >>= 1;
