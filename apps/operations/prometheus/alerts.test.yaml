@@ -327,6 +327,23 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseJobsWaiting",alertstate="firing"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseJobsWaiting names the queue and the group
+    interval: 1m
+    input_series:
+      - series: 'copse_job_wait_seconds_max{job="copse",instance="a:1"}'
+        values: "1080x5"
+      - series: 'copse_late_jobs_wait_seconds{job="copse",instance="a:1",queue="/jobs/mail",group="tenant 7"}'
+        values: "1080x5"
+    alert_rule_test:
+      - alertname: CopseJobsWaiting
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: copse, queue: /jobs/mail, group: tenant 7 }
+            exp_annotations:
+              summary: Jobs wait for a worker or for their group
+              description: >-
+                A job of /jobs/mail in the group "tenant 7" has waited for 18m 0s. An earlier job holds up its group, or
+                the workers are gone, stuck or too few. copse status shows the next step.
   - name: CopseKeysFail
     interval: 1m
     input_series:

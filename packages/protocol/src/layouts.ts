@@ -26,6 +26,7 @@ export {
   jobErrorName,
   jobFailureIn,
   jobGroupIn,
+  jobKeyIn,
   jobNumberIn,
   jobSuffix,
   jobSuffixIn,

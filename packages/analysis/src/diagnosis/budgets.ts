@@ -5,14 +5,15 @@
  */
 import type { MemberStats } from "@copse/client";
 import { ownIssuer } from "@copse/protocol/layouts";
-import type { MembersAndEdges } from "./facts.ts";
+import type { HubFacts } from "./facts.ts";
 import type { Problem } from "./problem.ts";
-import { commandOf, quoted, told } from "./wording.ts";
+import { commandOf, countOf, quoted, told } from "./wording.ts";
+import type { WorkQueueRow } from "./work-rows.ts";
 
 type BudgetUsage = NonNullable<MemberStats["nearlyFull"]>[number];
 
 /** Each budget appears once, with the figure of the member at which it is fullest. */
-export function budgetProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
+export function budgetProblems({ members, edges = [], work }: HubFacts): Problem[] {
   const rows = [...members.map(({ id, stats }) => ({ ...stats, id })), ...edges]
     .flatMap(({ id, nearlyFull = [] }) =>
       nearlyFull.map((row) => (row.of === "member" ? { ...row, of: `member ${id}` } : row)),
@@ -23,10 +24,13 @@ export function budgetProblems({ members, edges = [] }: MembersAndEdges): Proble
     const key = `${row.budget} ${row.of}`;
     fullest.set(key, { ...row, ...fullest.get(key) });
   }
-  return [...fullest.values()].map(budgetProblem);
+  return [...fullest.values()].map((row) => budgetProblem(row, work?.workQueues ?? []));
 }
 
-function budgetProblem({ budget, of, used, limit, folder }: BudgetUsage): Problem {
+function budgetProblem(
+  { budget, of, used, limit, folder }: BudgetUsage,
+  queues: readonly WorkQueueRow[],
+): Problem {
   const isQuota = budget.startsWith("quota.");
   const isOwn = isQuota || of.startsWith(`token ${ownIssuer}:`) || of.startsWith("member ");
   const shown = (text: string): string => (isOwn ? text : quoted(text));
@@ -37,13 +41,36 @@ function budgetProblem({ budget, of, used, limit, folder }: BudgetUsage): Proble
   const counts = `${used.toLocaleString("en")} of ${limit.toLocaleString("en")} ${unitOf(budget)}`;
   const fullest = folder === undefined || folder === of ? "" : `. ${shown(folder)} uses the most`;
   const raise = isQuota ? "the quota with copse quota set" : `the setting ${budget}`;
+  const about = { kind: "budget", severity: "note" } as const;
+  const queue = queues.findLast(({ path }) => `${folder}/`.startsWith(`${path}/`));
+  if (queue !== undefined && hasMostlyFailed(queue)) {
+    const failed = countOf(queue.failed, "failed job");
+    return {
+      ...about,
+      ...told(
+        subject,
+        `${counts}. The queue ${shown(queue.path)} uses the most, and has ${failed}`,
+      ),
+      remedy: `Retry or discard the failed jobs before the puts of all groups are refused, or raise ${raise}.`,
+      ...(isOwn && { path: queue.path, commands: [commandOf("jobs", queue.path)] }),
+    };
+  }
   return {
-    kind: "budget",
-    severity: "note",
+    ...about,
     ...told(subject, counts + fullest),
     remedy: `At 100 %, requests for more are refused. Use less, or raise ${raise}.`,
     ...(isOwn && folder && { path: folder, commands: [commandOf("ls", folder)] }),
   };
+}
+
+function hasMostlyFailed({
+  failed,
+  waiting,
+  running,
+  retrying,
+  delayed = 0,
+}: WorkQueueRow): boolean {
+  return failed > waiting + running + retrying + delayed;
 }
 
 function unitOf(budget: string): string {

@@ -1,12 +1,13 @@
 /** The problems of services, work queues, owners and cron jobs. */
 import { lastRunOf } from "@copse/protocol/layouts";
 import { longWaitMs, type Problem } from "./problem.ts";
-import { commandOf, countOf, spanOf, told } from "./wording.ts";
+import { commandOf, countOf, quoted, spanOf, told } from "./wording.ts";
 import type { OwnersRow, ScheduleRow, WorkQueueRow, WorkRows } from "./work-rows.ts";
 
 /** As in the alert CopseJobsWaiting. */
 const stalledMs = 15 * 60_000;
-const errorUnitsMax = 120;
+/** Of an error or a name that a client has chosen. */
+const textUnitsMax = 120;
 
 export function* workProblems(work: WorkRows, now: number): Generator<Problem> {
   for (const path of work.downServices ?? []) {
@@ -26,31 +27,43 @@ export function* workProblems(work: WorkRows, now: number): Generator<Problem> {
 }
 
 function* queueProblems(
-  { path, failed, waitingSince }: WorkQueueRow,
+  { path, failed, waitingSince, lateGroups, failedGroups }: WorkQueueRow,
   now: number,
 ): Generator<Problem> {
-  if (waitingSince !== undefined && now - waitingSince >= stalledMs) {
-    const text = `${path}: a job has waited for ${spanOf(now - waitingSince)}`;
+  if (waitingSince !== undefined && now - waitingSince >= stalledMs)
     yield {
-      kind: "jobs",
+      ...aboutJobs(path, `a job has waited for ${spanOf(now - waitingSince)}`, lateGroups),
       severity: "error",
-      text,
-      remedy: "Start workers, or check whether they hang.",
-      commands: [commandOf("jobs", path)],
-      path,
+      remedy:
+        lateGroups === undefined
+          ? "Start workers, or check whether they hang."
+          : "Look at the first job of each group. It may hang, keep failing, or lack a worker.",
     };
-  }
-  if (failed > 0) {
-    const remedy = "Read their errors, and then retry or discard them.";
+  if (failed > 0)
     yield {
-      kind: "jobs",
+      ...aboutJobs(path, countOf(failed, "failed job"), failedGroups),
       severity: "warning",
-      text: `${path}: ${countOf(failed, "failed job")}`,
-      commands: [commandOf("jobs", path)],
-      remedy,
-      path,
+      remedy: "Read their errors, and then retry or discard them.",
     };
-  }
+}
+
+function aboutJobs(
+  path: string,
+  finding: string,
+  groups: WorkQueueRow["lateGroups"],
+): Omit<Problem, "severity" | "remedy"> {
+  const subject = `${path}: ${finding}`;
+  const about = { kind: "jobs", path, commands: [commandOf("jobs", path)] } as const;
+  if (groups === undefined) return { ...about, text: subject };
+  const { names, count } = groups;
+  const list = names.map((name) => quoted(shortened(name))).join(", ");
+  if (count > names.length)
+    return { ...about, ...told(subject, `in ${countOf(count, "group")}, such as ${list}`, " ") };
+  return {
+    ...about,
+    ...told(subject, `in the group${count === 1 ? "" : "s"} ${list}`, " "),
+    commands: names.map((name) => commandOf("jobs", path, "--group", name)),
+  };
 }
 
 function* ownerProblems(
@@ -91,6 +104,6 @@ function* scheduleProblems({ path, state, stat, isOverdue }: ScheduleRow): Gener
   }
 }
 
-function shortened(error: unknown): string {
-  return typeof error === "string" ? error.slice(0, errorUnitsMax) : "";
+function shortened(text: unknown): string {
+  return typeof text === "string" ? text.slice(0, textUnitsMax) : "";
 }

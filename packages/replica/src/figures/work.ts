@@ -3,7 +3,13 @@
  *
  * Invariant: any client may have written these znodes, so nothing is assumed about their data.
  */
-import { folderName, jobPrefix, type ShownOwners, type ShownWork } from "@copse/protocol/internal";
+import {
+  folderName,
+  jobPrefix,
+  type ShownOwners,
+  type ShownWork,
+  type ShownWorkQueue,
+} from "@copse/protocol/internal";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import type { Queue } from "@copse/tree/internal";
 import type { OwnedKeys, OwnerCensus } from "./owner-census.ts";
@@ -11,6 +17,7 @@ import { queueCounts } from "./queue-counts.ts";
 import { firstOf } from "./recipe-znodes.ts";
 import { type ScheduleFigures, schedulesOf } from "./schedules.ts";
 import { downServicesOf } from "./services.ts";
+import { type LateJobs, lateJobsOf, withTroubledGroups } from "./troubled-groups.ts";
 
 /** Of each list in a reply. */
 const itemsMax = 100;
@@ -22,9 +29,11 @@ export interface WorkFigures {
   /** Of a client that is waiting for a lock or a permit; 0 if none is. */
   readonly lockWaitMsMax: number;
   readonly failedJobs: number;
-  /** Jobs that could start, and the longest time for which one of them could have. */
+  /** Jobs that wait for a worker or for their group, and the longest of their waits. */
   readonly waitingJobs: number;
   readonly jobWaitMsMax: number;
+  /** The queues and groups in which a job has waited for 15 minutes. */
+  lateJobs(mayRead: (path: string) => boolean): readonly LateJobs[];
   /** Cron jobs whose last run has failed. */
   readonly failingSchedules: number;
   /** Keys that have had no owner for a minute. */
@@ -39,9 +48,8 @@ export interface WorkFigures {
 
 /** @param now the state's time */
 export function workFigures(tree: Tree, census: OwnerCensus, now: number): WorkFigures {
-  let counted: ReturnType<typeof queueCounts>[] | undefined;
-  const queues = (): ReturnType<typeof queueCounts>[] =>
-    (counted ??= workQueuesOf(tree).map((top) => queueCounts(tree, top, now)));
+  let counted: ShownWorkQueue[] | undefined;
+  const queues = (): ShownWorkQueue[] => (counted ??= workQueuesOf(tree, now));
   return {
     get lockWaitMsMax() {
       return tree.queues.waitMsMax(now);
@@ -58,6 +66,7 @@ export function workFigures(tree: Tree, census: OwnerCensus, now: number): WorkF
         0,
       );
     },
+    lateJobs: (mayRead) => lateJobsOf(tree, queues(), mayRead, now),
     get failingSchedules() {
       return schedulesOf(tree, now).filter(({ hasFailed }) => hasFailed).length;
     },
@@ -93,9 +102,7 @@ export function shownWork(
     [...items]
       .filter(({ path }) => isShown(path))
       .sort((one, other) => (one.path < other.path ? -1 : 1));
-  const queues = shown(
-    workQueuesOf(tree).map((top) => ({ path: pathOf(top), ...queueCounts(tree, top, now) })),
-  );
+  const queues = shown(workQueuesOf(tree, now));
   const owners = shown(census.known);
   const rank = ({ hasFailed, isOverdue }: ScheduleFigures): number =>
     Number(hasFailed || isOverdue);
@@ -105,10 +112,11 @@ export function shownWork(
   const overdue = schedules.slice(0, itemsMax).filter(({ isOverdue }) => isOverdue);
   const down = downServicesOf(tree).filter(isShown);
   const isCut = Math.max(down.length, queues.length, owners.length, schedules.length) > itemsMax;
+  const worst = worstOf(queues, ({ failed, waitingSince = now }) =>
+    failed > 0 ? now : now - waitingSince,
+  );
   return {
-    workQueues: worstOf(queues, ({ failed, waitingSince = now }) =>
-      failed > 0 ? now : now - waitingSince,
-    ),
+    workQueues: withTroubledGroups(tree, worst, isShown, now),
     owners: worstOf(owners, ({ unowned, failing }) => unowned + failing).map((keys) =>
       shownOwners(tree, keys, nameOf),
     ),
@@ -158,13 +166,14 @@ export function* notableQueues({ queues }: Tree, now: number): Generator<Queue, 
     if (!first.has(queue) && !isOfWork(queue)) yield queue;
 }
 
-function workQueuesOf({ queues, root }: Tree): Znode[] {
+function workQueuesOf(tree: Tree, now: number): ShownWorkQueue[] {
+  const { queues, root } = tree;
   const isQueue = ({ parent, children }: Znode): boolean =>
     parent !== root &&
     (children?.first?.name.startsWith(jobPrefix) ?? parent!.child(folderName.leases) !== undefined);
   return firstOf(queues.jobFolders)
     .filter(isQueue)
-    .map(({ parent }) => parent!);
+    .map(({ parent }) => ({ path: pathOf(parent!), ...queueCounts(tree, parent!, now) }));
 }
 
 function shownOwners(

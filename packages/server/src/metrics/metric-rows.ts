@@ -1,6 +1,6 @@
 /**
  * All metrics of a member. Names get the prefix `copse_`, counters the suffix `_total`. Of data
- * from clients, only the names of known ops appear.
+ * from clients, only the names of known ops appear, and a few names of late queues and groups.
  */
 import { errorCodes, opNames } from "@copse/protocol";
 import type { Histogram, Member } from "@copse/replica";
@@ -30,6 +30,8 @@ export interface MetricSources {
   readonly transport: "ws" | "uws";
   readonly sockets: Readonly<Record<Carrier, number>>;
   readonly namesHidden: number;
+  /** False if the clients' port serves the metrics, where anyone can read them. */
+  readonly isPrivate: boolean;
   readonly limits: Readonly<Record<string, number>>;
   readonly budgets: Readonly<Record<string, number>>;
 }
@@ -48,13 +50,14 @@ export type NumberRow = readonly [
   help: string,
   read: (from: MetricSources) => number,
 ];
+type OneOrMore = string | readonly string[];
 export type LabelledRow = readonly [
   kind: MetricKind,
   name: string,
   scope: MetricScope,
   help: string,
-  label: string,
-  read: (from: MetricSources) => Iterable<readonly [value: string, count: number]>,
+  labels: OneOrMore,
+  read: (from: MetricSources) => Iterable<readonly [values: OneOrMore, count: number]>,
 ];
 export type HistogramRow = readonly [
   name: string,
@@ -202,14 +205,14 @@ export const numberRows: readonly NumberRow[] = [
     "gauge",
     "waiting_jobs",
     "own",
-    "Jobs that are ready and have no worker",
+    "Jobs that wait for a worker or for their group",
     ({ member }) => member.work.waitingJobs,
   ],
   [
     "gauge",
     "job_wait_seconds_max",
     "own",
-    "How long the oldest ready job has waited for a worker",
+    "How long the oldest job has waited for a worker or for its group",
     ({ member }) => member.work.jobWaitMsMax / 1_000,
   ],
   [
@@ -592,6 +595,17 @@ export const labelledRows: readonly LabelledRow[] = [
     "Lifetime of a certificate",
     "use",
     (from) => [...from.certificates].map(([use, { lifetimeMs }]) => [use, lifetimeMs / 1_000]),
+  ],
+  [
+    "gauge",
+    "late_jobs_wait_seconds",
+    "own",
+    "Waits of 15 minutes or more, for up to ten queues, and by group if at most five are late. The client port shows only public queues",
+    ["queue", "group"],
+    ({ member, isPrivate }) =>
+      member.work
+        .lateJobs((path) => isPrivate || member.anonymousRead(path, "0.0.0.0")?.isPublic === true)
+        .map(({ queue, group, waitMs }) => [[queue, group], waitMs / 1_000]),
   ],
   [
     "gauge",

@@ -51,11 +51,11 @@ function registerNumber(
 
 function registerLabelled(
   registry: Registry,
-  [kind, name, , help, label, read]: LabelledRow,
+  [kind, name, , help, labels, read]: LabelledRow,
   current: () => MetricSources,
 ): void {
-  const metric = create(registry, kind, name, help, [label], () => {
-    for (const [value, count] of read(current())) metric.inc({ [label]: value }, count);
+  const metric = create(registry, kind, name, help, [labels].flat(), () => {
+    for (const [values, count] of read(current())) metric.labels(...[values].flat()).inc(count);
   });
 }
 
