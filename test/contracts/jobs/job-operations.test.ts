@@ -245,6 +245,69 @@ it("J7: clearJobs leaves running and failed jobs, and countJobs counts each stat
   expect(await countJobs(copse, "/q")).toEqual({ ...none, failed: 1 });
 });
 
+describe("J9: a group", () => {
+  const group = "tenant 7";
+
+  /** Each group has a job in each state but one. */
+  async function tenants() {
+    const { copse, jobs, failAll } = await queue();
+    const others = ["tenant 70", "my tenant 7", undefined];
+    for (const one of [group, ...others]) await jobs.put("fails", { group: one });
+    await failAll();
+    for (const one of [group, ...others]) {
+      await jobs.put("later", { group: one, delayMs: 60_000 });
+      for (const data of ["first", "second"]) await jobs.put(data, { group: one });
+    }
+    await jobs.put("", { key: `a+${group}` });
+    await jobs.take();
+    return { copse };
+  }
+
+  it("[L17] is counted and cleared without the jobs of other groups", async () => {
+    const { copse } = await tenants();
+    const counts = { waiting: 1, running: 1, retrying: 0, delayed: 1, failed: 1 };
+    expect(await countJobs(copse, "/q", { group })).toEqual(counts);
+    expect(await clearJobs(copse, "/q", { group })).toBe(2);
+    expect(await countJobs(copse, "/q", { group })).toEqual({ ...counts, waiting: 0, delayed: 0 });
+    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 7, delayed: 3, failed: 4 });
+    expect(await countJobs(copse, "/none", { group })).toMatchObject({ waiting: 0, failed: 0 });
+  });
+
+  it("[L17] is listed page by page, with its wait, and is found by its name", async () => {
+    const { copse } = await tenants();
+    const terms = { op: "jobs", path: "/q", state: "waiting", limit: 1 } as const;
+    const first = await copse.calls.read({ ...terms, group: "tenant 70" }, {});
+    const second = await copse.calls.read({ ...terms, group: "tenant 70", offset: 1 }, {});
+    expect(first).toMatchObject({ waitingSince: first.jobs[0]!.time, next: 1 });
+    expect([second.jobs[0]!.group, second.next]).toEqual(["tenant 70", undefined]);
+    const found = async (contains: string) =>
+      (await copse.calls.read({ ...terms, limit: 10, contains }, {})).jobs.length;
+    expect([await found("MY tenant 7"), await found("a+tenant 7")]).toEqual([2, 1]);
+  });
+
+  it("that waits for a retry starts no job while it is cleared", async () => {
+    const { hub, copse, jobs, failAll } = await queue();
+    await Promise.all(Array.from({ length: 250 }, () => jobs.put("", { group })));
+    await failAll(2);
+    const work = vi.fn();
+    workQueue(await hub.connect(), "/q").work(work);
+    await hub.advance(10);
+    expect(await clearJobs(copse, "/q", { group })).toBe(250);
+    expect(work).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    [undefined, TypeError],
+    [7, TypeError],
+    [" ", "BAD_ARGUMENTS"],
+  ])("that is %j selects no jobs", async (missing, error) => {
+    const { copse } = await tenants();
+    for (const call of [countJobs, clearJobs])
+      await expect(call(copse, "/q", { group: missing as string })).rejects.toThrow(error);
+    expect((await countJobs(copse, "/q")).waiting).toBe(8);
+  });
+});
+
 describe("J7: while clearJobs runs", () => {
   /** Lets `act` happen between the first read of `path` and its result. */
   function afterReading(copse: Copse, path: string, act: () => Promise<unknown>): void {
