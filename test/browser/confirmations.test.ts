@@ -185,7 +185,7 @@ describe("what a worker holds", () => {
     await press(action);
     await see(`worker${tops} may still be working`);
     await inspect(page, action.split(" ")[0]!);
-    return `${path}/${await page.locator("tr.holds a").textContent()}`;
+    return `${path}/${await page.locator("tr:has(+ tr .confirm) a.path").last().textContent()}`;
   }
 
   it("Break lock", async () => {
@@ -213,7 +213,7 @@ describe("what a worker holds", () => {
     await jobs.put("mail");
     await jobs.take();
     const lease = (await ask(`${top}/q`, "Free job …")).replace("/q/", "/q/leases/");
-    const changes = await changesBy(`Take the job from worker${tops}`, `has lost ${lease},`);
+    const changes = await changesBy(`Take the job from worker${tops}`, "has lost job-0000000000,");
     expect(changes).toEqual([`-${lease}`]);
   });
 

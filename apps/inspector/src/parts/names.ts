@@ -1,6 +1,6 @@
 /** Long names are cut in the middle, because they often differ only in their sequence number. */
 
-import { jobGroupIn } from "@copse/protocol/layouts";
+import { jobKeyIn, jobSuffixIn } from "@copse/protocol/layouts";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
 import { sessionHash, type TabName, znodeHash } from "../model/route.ts";
@@ -44,9 +44,10 @@ export function znodeLink(
   return html`<a class="path" href=${znodeHash(path, tab)} aria-label=${isLong ? name : nothing}>${isLong ? cut(name) : spelledOut(name)}</a>`;
 }
 
-/** For the tables of running jobs, which have a column for the group. */
-export function withoutGroup(name: string): string {
-  return jobGroupIn(name) === undefined ? name : name.replace(/@?\+.*/, "");
+/** A job's name with its key as the program has written it, and without its group. */
+export function jobNameOf(name: string): string {
+  const [key, bare] = [jobKeyIn(name), name.slice(0, name.length - jobSuffixIn(name).length)];
+  return key === undefined ? bare : `${bare}@${key}`;
 }
 
 /** Only admins can open a session. */

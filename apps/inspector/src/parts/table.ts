@@ -128,3 +128,27 @@ export const stackedRows: CSSResult = css`
     }
   }
 `;
+
+/** A question in a row of its own, below the row that it concerns. */
+export const confirmStyles: CSSResult = css`
+  .confirm {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    max-width: 36rem;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .confirm .row {
+    flex-wrap: wrap;
+  }
+  .confirm button {
+    max-width: 100%;
+    white-space: normal;
+  }
+  .confirm label {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s1);
+  }
+`;

@@ -13,15 +13,14 @@ import { css, html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
-import { type QueueRow, queueAt } from "../model/queues.ts";
-import { sessionLink, withoutGroup, znodeLink } from "../parts/names.ts";
+import { jobNameOf, sessionLink, spelledOut, znodeLink } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { sentence } from "../parts/sentence.ts";
-import { stackedRows, table, tableStyles } from "../parts/table.ts";
+import { confirmStyles, stackedRows, table, tableStyles } from "../parts/table.ts";
 import { ageOf, bytesOf, countOf, hubTime, numberOf, spanOf } from "../parts/wording.ts";
-import "./queue-view.ts";
+import { deleteJob, jobQuestion, type RunningJob } from "./job-question.ts";
 
 export const jobStates = ["failed", "running", "waiting", "retrying", "delayed"] as const;
 
@@ -32,18 +31,14 @@ const [groupedMax, pageGroupsMax] = [1_000, 50];
 const dataBytesMax = 4_096;
 const cellUnitsMax = 200;
 const pauseMs = 2_000;
-const runningColumns = ["Worker", "Age", "Group", "Waiting behind it"];
 
-interface JobRow {
-  readonly name: string;
+interface JobRow extends RunningJob {
   readonly time: number;
   readonly attempts: number;
   readonly bytes: number;
   readonly dueAt?: number;
   readonly error?: string;
-  readonly group?: string;
-  readonly session?: string;
-  readonly since?: number;
+  readonly client?: string;
   readonly behind?: number;
 }
 
@@ -63,9 +58,22 @@ export class JobsView extends PageElement {
   static override styles = [
     tableStyles,
     stackedRows,
+    confirmStyles,
     css`
       :host {
         display: contents;
+      }
+      td .path {
+        max-width: 16rem;
+      }
+      .group {
+        white-space: normal;
+        overflow-wrap: anywhere;
+        min-width: 7rem;
+      }
+      .group small {
+        display: block;
+        color: var(--muted);
       }
       @media (max-width: 44rem) {
         .action [role="status"] {
@@ -77,13 +85,12 @@ export class JobsView extends PageElement {
 
   declare path: string;
   declare state: (typeof jobStates)[number];
-  /** The label of the button that waits for a confirmation, and the jobs that it would discard. */
-  asked: { readonly what: string; readonly jobs: readonly JobRow[] } | null = null;
+  /** The key of the button that waits for a confirmation, and the jobs that it would change. */
+  asked: { readonly key: string; readonly jobs: readonly JobRow[] } | null = null;
   /** The action that is under way, in words. */
   doing: string | null = null;
   #data: ReadonlyMap<string, string | null> = new Map();
   #groups: readonly ErrorGroup[] = [];
-  #leases: QueueRow | null = null;
   readonly #pager: Pager<number> = new Pager(() => {
     // The confirmation was for other jobs.
     this.asked = null;
@@ -113,11 +120,7 @@ export class JobsView extends PageElement {
   }
 
   async #load(): Promise<JobPage> {
-    const {
-      path,
-      state,
-      model: { copse },
-    } = this;
+    const { copse } = this.model;
     const page = await this.#pager.read(
       (start = 0) => this.#list(this.#pager.filter, start, rowsMax),
       ({ jobs }) => jobs.length === 0,
@@ -127,8 +130,7 @@ export class JobsView extends PageElement {
       short.length === 0
         ? []
         : await copse.read(short.map((job) => ({ op: "get", path: this.#pathOf(job) }) as const));
-    if (state === "running") this.#leases = await queueAt(copse, `${path}/leases`);
-    if (state === "failed") this.#groups = await this.#errorGroups();
+    if (this.state === "failed") this.#groups = await this.#errorGroups();
     this.#data = new Map(
       read.map((znode, at) => [short[at]!.name, znode instanceof Error ? null : znode.data]),
     );
@@ -173,6 +175,7 @@ export class JobsView extends PageElement {
     const all = async (text: string): Promise<readonly JobRow[]> =>
       (await this.#list(text, 0, Math.max(1, total))).jobs;
     const groups = this.#groups.filter(({ error }) => includesText(error, filter));
+    const hasGroups = jobs.some(({ group }) => group !== undefined);
     const groupRows = repeat(
       groups,
       ({ error }) => error,
@@ -196,40 +199,68 @@ export class JobsView extends PageElement {
                 "Job",
                 "Data",
                 "Attempts",
-                ...(state === "running" ? runningColumns : ["Time", "Error", ""]),
+                ...(state === "running" ? ["Worker", "Age"] : ["Time", "Error"]),
+                ...(hasGroups ? ["Group"] : []),
+                "",
               ],
               repeat(
                 jobs,
                 ({ name }) => name,
-                (job) => this.#row(job),
+                (job) => this.#row(job, hasGroups),
               ),
             )
       }
-      ${this.#pager.buttons(next)}
-      ${this.#leases === null ? nothing : html`<copse-queue .queue=${this.#leases}></copse-queue>`}`;
+      ${this.#pager.buttons(next)}`;
   }
 
-  #row(job: JobRow): Markup {
-    const { name, bytes, attempts } = job;
+  #row(job: JobRow, hasGroups: boolean): Markup {
+    const { name, bytes, attempts, group = "", behind = 0 } = job;
+    const isAsked = this.asked?.key === attemptKeyOf(job);
+    const held = behind === 0 ? nothing : html` <small>${countOf(behind, "job")} behind</small>`;
     const isRunning = this.state === "running";
-    return html`<tr><td>${znodeLink(this.#pathOf(job), isRunning ? withoutGroup(name) : name)}</td>
+    return html`<tr><td>${znodeLink(this.#pathOf(job), jobNameOf(name))}${group === "" ? held : nothing}</td>
       <td class="words mono">${this.#data.get(name)?.slice(0, cellUnitsMax) ?? bytesOf(bytes)}</td>
       <td>${countOf(attempts, "attempt")}</td>
-      ${isRunning ? this.#runningCells(job) : this.#idleCells(job)}</tr>`;
+      ${isRunning ? this.#runningCells(job) : this.#idleCells(job)}
+      ${hasGroups ? html`<td class="group">${group === "" ? nothing : html`<bdi>${spelledOut(group.slice(0, cellUnitsMax))}</bdi>${held}`}</td>` : nothing}
+      <td class="action">${isRunning ? this.#freeButton(job, isAsked) : this.#buttons("", ` ${jobNameOf(name)}`, async () => [job])}</td></tr>
+      ${isAsked ? html`<tr><td colspan=${hasGroups ? 7 : 6}>${this.#question(job)}</td></tr>` : nothing}`;
   }
 
-  #runningCells({ session, time, since = time, group, behind = 0 }: JobRow): Markup {
+  #runningCells({ session, time, since = time }: JobRow): Markup {
     return html`<td>${session === undefined ? nothing : sessionLink(this.model, session)}</td>
-      <td>${ageOf(since)}</td>
-      <td class="words">${group?.slice(0, cellUnitsMax) ?? nothing}</td>
-      <td>${behind === 0 ? nothing : `${countOf(behind, "job")} behind`}</td>`;
+      <td>${ageOf(since)}</td>`;
   }
 
-  #idleCells(job: JobRow): Markup {
-    const { name, time, dueAt = 0, error } = job;
+  #freeButton(job: JobRow, isAsked: boolean): Markup {
+    if (job.session === undefined) return nothing;
+    const ask = async (): Promise<void> => {
+      this.asked = isAsked ? null : { key: attemptKeyOf(job), jobs: [job] };
+      await this.updateComplete;
+      this.find(".cancel")?.focus();
+    };
+    return html`<button class="danger" aria-expanded=${isAsked} ?disabled=${this.isOff} @click=${ask}>Free job …</button>`;
+  }
+
+  #question(job: JobRow): Markup {
+    const { copse, clients } = this.model;
+    const onAnswer = (action: (() => Promise<string>) | null): void => {
+      this.find('[aria-expanded="true"]')?.focus();
+      this.asked = null;
+      // The row goes with its job, so the view around it takes the focus and the news.
+      if (action !== null)
+        this.emit(
+          "breaking",
+          action().finally(() => this.#poll.hurry()),
+        );
+    };
+    const worker = job.client ?? clients.of(job.session!);
+    return jobQuestion({ copse, queue: this.path, job, worker, isOff: this.isOff, onAnswer });
+  }
+
+  #idleCells({ time, dueAt = 0, error }: JobRow): Markup {
     return html`<td>${dueAt > hubTime() ? `in ${spanOf(dueAt - hubTime())}` : `${ageOf(time)} ago`}</td>
-      <td class="words">${error?.slice(0, cellUnitsMax) ?? nothing}</td>
-      <td class="action">${this.#buttons("", ` ${name}`, async () => [job])}</td>`;
+      <td class=${error === undefined ? "" : "words"}>${error?.slice(0, cellUnitsMax) ?? nothing}</td>`;
   }
 
   #buttons(words: string, unseen: string, list: () => Promise<readonly JobRow[]>): Markup {
@@ -239,25 +270,25 @@ export class JobsView extends PageElement {
       html`<button class=${style} aria-label=${verb + what} ?disabled=${this.isOff || this.doing !== null}
         @click=${({ detail }: MouseEvent) => detail < 2 && act()}>${verb + words}</button>`;
     const { asked } = this;
-    const jobs = asked?.what === what ? asked.jobs : null;
+    const jobs = asked?.key === what ? asked.jobs : null;
     const ask = (): unknown =>
-      this.attempt(async () => (this.asked = { what, jobs: await list() }));
-    return html`${jobs ? html`<span role="status">Discard ${countOf(jobs.length, "job")}?</span>` : this.state === "failed" ? button("Retry", () => this.#act(list, true)) : nothing}
+      this.attempt(async () => (this.asked = { key: what, jobs: await list() }));
+    return html`${jobs ? html`<span role="status">Discard ${countOf(jobs.length, "job")}${groupsOf(jobs)}?</span>` : this.state === "failed" ? button("Retry", () => this.#act(list, true)) : nothing}
       ${jobs ? button("Really discard", () => this.#act(async () => jobs, false), "danger") : button("Discard", ask)}
       ${jobs ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
   }
 
-  /** A job stays if a worker takes it, which raises its version, or if a put replaces its znode. */
+  /** Returns false if the job has changed since it was listed. */
   async #delete(job: JobRow): Promise<boolean> {
     const { copse } = this.model;
-    const [path, version] = [this.#pathOf(job), job.attempts];
+    const path = this.#pathOf(job);
     const stat = await copse.exists(path);
     if (stat?.mtime !== job.time) return false;
-    // As in `cancelJob`, children go only with a znode that has a job's name.
-    const recursive = stat.numChildren > 0 && /^job-\d{10}/.test(job.name);
-    const guard = { path, czxid: stat.czxid };
+    // The attempts of a delay's note leave out snoozes. Other jobs have their version as attempts.
+    const version =
+      job.dueAt === undefined && job.error === undefined ? job.attempts : stat.version;
     try {
-      await copse.multi([{ op: "delete", path, version, recursive }], { guard });
+      await deleteJob(copse, path, { ...stat, version });
       return true;
     } catch (error) {
       if (isCopseError(error, "GUARD_FAILED")) return false;
@@ -295,6 +326,18 @@ export class JobsView extends PageElement {
     this.doing = null;
     this.#poll.hurry();
   }
+}
+
+/** A later attempt of the job must not inherit a confirmation. */
+function attemptKeyOf({ name, session, since }: JobRow): string {
+  return `${session} ${since} ${name}`;
+}
+
+/** The filter `tenant 7` also finds the jobs of tenant 70, so a question says whose jobs it has. */
+function groupsOf(jobs: readonly JobRow[]): string {
+  const [first, ...others] = new Set(jobs.map(({ group }) => group));
+  if (others.length > 0) return ` of ${countOf(1 + others.length, "group")}`;
+  return first === undefined ? "" : ` of “${spelledOut(first.slice(0, cellUnitsMax))}”`;
 }
 
 customElements.define("copse-jobs", JobsView);

@@ -77,7 +77,6 @@ export class LocksView extends PageElement {
 
   constructor() {
     super();
-    // It also comes from the leases of a work queue.
     this.addEventListener("breaking", (event) => void this.#onBreak(event as CustomEvent));
   }
 

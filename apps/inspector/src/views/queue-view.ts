@@ -1,16 +1,17 @@
 /** The places of one queue. */
 
 import { clientOf } from "@copse/analysis/diagnosis";
-import { joinPath, standingOf } from "@copse/client/path";
+import { joinPath, parentOf, standingOf } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import { describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
+import { jobsHash } from "../model/route.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
-import { withoutGroup, znodeLink } from "../parts/names.ts";
+import { jobNameOf, znodeLink } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
-import { table, tableStyles } from "../parts/table.ts";
+import { confirmStyles, table, tableStyles } from "../parts/table.ts";
 import { hubTime, numberOf, spanOf } from "../parts/wording.ts";
 
 const placesShown = 20;
@@ -19,6 +20,7 @@ export class QueueView extends PageElement {
   static override properties = reactive("queue", "breaking");
   static override styles = [
     tableStyles,
+    confirmStyles,
     css`
       .holds td {
         font-weight: 600;
@@ -31,26 +33,6 @@ export class QueueView extends PageElement {
         display: block;
         color: var(--muted);
         font-weight: 400;
-      }
-      .confirm {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-        gap: var(--s2);
-        max-width: 36rem;
-        white-space: normal;
-        overflow-wrap: anywhere;
-      }
-      .confirm .row {
-        flex-wrap: wrap;
-      }
-      .confirm button {
-        max-width: 100%;
-        white-space: normal;
-      }
-      .confirm label {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-        gap: var(--s1);
       }
       /* One block for each place, so that its button is on the screen. */
       @media (max-width: 44rem) {
@@ -117,7 +99,7 @@ export class QueueView extends PageElement {
         const standing = this.queue.holders === 0 ? "waits" : standingOf(names, at);
         const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
         return html`<tr class=${standing === "waits" ? "" : "holds"}>
-                <td>${znodeLink(joinPath(path, place.name), withoutGroup(place.name))}</td>
+                <td>${znodeLink(joinPath(path, place.name), jobNameOf(place.name))}</td>
                 <td>${standing}</td>
                 <td class="client" title=${place.session}>${clientOf(place)}${data === "" || data === clientOf(place) ? nothing : html`<small>${data}</small>`}</td>
                 <td class="number token">${place.czxid}</td>
@@ -131,12 +113,13 @@ export class QueueView extends PageElement {
   }
 
   #breaker(place: QueuePlace): TemplateResult | typeof nothing {
+    if (place.name.startsWith("job-"))
+      return html`<a class="button" href=${jobsHash(parentOf(this.queue.path))}>Open the queue</a>`;
     if (this.breaking === keyOf(place)) return nothing;
-    return html`<button class="danger" ?disabled=${this.isOff} @click=${() => this.#ask(keyOf(place))}>${isJob(place) ? "Free job" : "Break lock"} …</button>`;
+    return html`<button class="danger" ?disabled=${this.isOff} @click=${() => this.#ask(keyOf(place))}>Break lock …</button>`;
   }
 
   #confirmation(place: QueuePlace): TemplateResult {
-    const thing = isJob(place) ? "job" : "lock";
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       this.#break(place);
@@ -145,7 +128,7 @@ export class QueueView extends PageElement {
       ${notice("warn", `${clientOf(place)} may still be working. It is notified, but the next holder can start before it has stopped.`)}
       <label>Why<input name="why" maxlength="1000" autocomplete="off" placeholder=${defaultWhyOf(place)} /></label>
       <div class="row">
-        <button class="danger" ?disabled=${this.isOff} @click=${onlyFirstClick}>Take the ${thing} from ${clientOf(place)}</button>
+        <button class="danger" ?disabled=${this.isOff} @click=${onlyFirstClick}>Take the lock from ${clientOf(place)}</button>
         <button type="button" class="cancel" @click=${() => this.#ask(null)}>Cancel</button>
       </div>
     </form>`;
@@ -172,12 +155,8 @@ export class QueueView extends PageElement {
   }
 }
 
-function isJob({ name }: QueuePlace): boolean {
-  return name.startsWith("job-");
-}
-
 function defaultWhyOf(place: QueuePlace): string {
-  return `${isJob(place) ? "freed the job" : "broke the lock"} of ${clientOf(place)}`;
+  return `broke the lock of ${clientOf(place)}`;
 }
 
 /** A lock's next holder may have the same name, and must not inherit a confirmation. */
