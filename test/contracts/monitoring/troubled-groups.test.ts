@@ -14,7 +14,7 @@ async function queue() {
   const lateJobs = (mayRead = true) =>
     hub
       .member()
-      .work.lateJobs(() => mayRead)
+      .lateJobs(() => mayRead)
       .map(({ queue, group, waitMs }) => [queue, group, Math.round(waitMs / minuteMs)]);
   const failAll = async (): Promise<void> => {
     const worker = jobs.work((job) => job.fail(new Error("no")), { concurrency: 4 });

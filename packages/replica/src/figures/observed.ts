@@ -16,7 +16,8 @@ import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
 import { type FigureSources, type Figures, figuresOf, statsOf } from "./figures.ts";
 import { OwnerCensus } from "./owner-census.ts";
 import { Stalls } from "./stalls.ts";
-import { type WorkFigures, workFigures } from "./work.ts";
+import { type LateJobs, lateJobsOf } from "./troubled-groups.ts";
+import { type WorkFigures, workFigures, workQueuesOf } from "./work.ts";
 
 export interface ObservedState {
   readonly counted: FigureSources & BudgetSources;
@@ -69,6 +70,11 @@ export class Observations {
   get work(): WorkFigures {
     const { tree, time } = this.#state.counted;
     return workFigures(tree, this.#census, time.peek());
+  }
+
+  lateJobs(mayRead: (path: string) => boolean): readonly LateJobs[] {
+    const [{ tree }, now] = [this.#state.counted, this.time];
+    return lateJobsOf(tree, workQueuesOf(tree, now), mayRead, now);
   }
 
   stats(): MemberStats {

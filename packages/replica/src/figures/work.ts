@@ -17,7 +17,7 @@ import { queueCounts } from "./queue-counts.ts";
 import { firstOf } from "./recipe-znodes.ts";
 import { type ScheduleFigures, schedulesOf } from "./schedules.ts";
 import { downServicesOf } from "./services.ts";
-import { type LateJobs, lateJobsOf, withTroubledGroups } from "./troubled-groups.ts";
+import { withTroubledGroups } from "./troubled-groups.ts";
 
 /** Of each list in a reply. */
 const itemsMax = 100;
@@ -32,8 +32,6 @@ export interface WorkFigures {
   /** Jobs that wait for a worker or for their group, and the longest of their waits. */
   readonly waitingJobs: number;
   readonly jobWaitMsMax: number;
-  /** The queues and groups in which a job has waited for 15 minutes. */
-  lateJobs(mayRead: (path: string) => boolean): readonly LateJobs[];
   /** Cron jobs whose last run has failed. */
   readonly failingSchedules: number;
   /** Keys that have had no owner for a minute. */
@@ -66,7 +64,6 @@ export function workFigures(tree: Tree, census: OwnerCensus, now: number): WorkF
         0,
       );
     },
-    lateJobs: (mayRead) => lateJobsOf(tree, queues(), mayRead, now),
     get failingSchedules() {
       return schedulesOf(tree, now).filter(({ hasFailed }) => hasFailed).length;
     },
@@ -166,7 +163,7 @@ export function* notableQueues({ queues }: Tree, now: number): Generator<Queue, 
     if (!first.has(queue) && !isOfWork(queue)) yield queue;
 }
 
-function workQueuesOf(tree: Tree, now: number): ShownWorkQueue[] {
+export function workQueuesOf(tree: Tree, now: number): ShownWorkQueue[] {
   const { queues, root } = tree;
   const isQueue = ({ parent, children }: Znode): boolean =>
     parent !== root &&

@@ -603,7 +603,7 @@ export const labelledRows: readonly LabelledRow[] = [
     "Waits of 15 minutes or more, for up to ten queues, and by group if at most five are late. The client port shows only public queues",
     ["queue", "group"],
     ({ member, isPrivate }) =>
-      member.work
+      member
         .lateJobs((path) => isPrivate || member.anonymousRead(path, "0.0.0.0")?.isPublic === true)
         .map(({ queue, group, waitMs }) => [[queue, group], waitMs / 1_000]),
   ],
