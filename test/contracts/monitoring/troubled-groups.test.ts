@@ -24,7 +24,9 @@ async function queue() {
   return { hub, copse, jobs, problems, lateJobs, failAll };
 }
 
-it("[L12] names a group that has hung for 18 minutes, and no healthy group", async () => {
+it("[L12] names a group that has hung for 18 minutes, and no healthy group", {
+  tags: "ci",
+}, async () => {
   const { hub, jobs, problems, lateJobs } = await queue();
   for (const data of ["hangs", "waits"]) await jobs.put(data, { group: "tenant 7" });
   jobs.work(({ data }) => data === "hangs" && new Promise(() => {}), { concurrency: 2 });
