@@ -21,7 +21,7 @@ const optional = [
   "SharedWorker.port",
   "PerformanceResourceTiming.transferSize",
 ];
-const forServers = /recipes\/src\/services\/|file-cache|web-socket-node|known-names/;
+const forServers = /recipes\/src\/services\/|file-cache|node-web-socket|known-names/;
 
 // biome-ignore lint/suspicious/noExplicitAny: both libraries are loaded without their types
 type Untyped = any;

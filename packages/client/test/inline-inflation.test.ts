@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import zlib from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { type WebSocket as ServerSocket, WebSocketServer } from "ws";
-import { WebSocket } from "../src/web-socket-node.ts";
+import { WebSocket } from "../src/transport/node-web-socket.ts";
 
 async function link() {
   const perMessageDeflate = { threshold: 0 };

@@ -9,9 +9,9 @@ import type { MessagePort, Worker } from "node:worker_threads";
 import type { Reply } from "@copse/protocol";
 import type { QueueListeners } from "../following/queue-notices.ts";
 import type { PendingRequest } from "../session/outbox.ts";
-import type { ClientSession } from "../session/session.ts";
-import type { SessionStandIn } from "../session/session-events.ts";
+import type { SessionStandIn } from "../session/stand-in.ts";
 import { hostNames } from "../transport/host-names.ts";
+import type { PingedSession } from "./pinged-session.ts";
 import { Releases } from "./releases.ts";
 import { resumptionOf } from "./resumption.ts";
 import { blockedShare, cells, type SessionListing, type ThreadTerms } from "./thread.ts";
@@ -32,7 +32,7 @@ function steadyMs(): number {
 }
 
 export class BoundClient implements SessionStandIn {
-  readonly #session: ClientSession;
+  readonly #session: PingedSession;
   readonly #queues: QueueListeners;
   readonly #thread: Worker;
   readonly #timer: NodeJS.Timeout;
@@ -56,7 +56,7 @@ export class BoundClient implements SessionStandIn {
   #release: { readonly request: PendingRequest; readonly at: number } | null = null;
 
   constructor(
-    session: ClientSession,
+    session: PingedSession,
     queues: QueueListeners,
     thread: Worker,
     onClosed: () => void,

@@ -11,11 +11,11 @@ import process from "node:process";
 import type { Worker } from "node:worker_threads";
 import { acrossCopies } from "../across-copies.ts";
 import type { QueueListeners } from "../following/queue-notices.ts";
-import type { ClientSession } from "../session/session.ts";
 import { knownNames } from "../transport/known-names.ts";
 import { BoundClient, bindCall } from "./bound-client.ts";
 import { dialWays } from "./dial-ways.ts";
 import { type NodeSettings, nodeSettings } from "./node-settings.ts";
+import type { PingedSession } from "./pinged-session.ts";
 import { blockedShare, cells, runThread } from "./thread.ts";
 import { useKnownNames } from "./thread-names.ts";
 import { runTrials } from "./trial-ping.ts";
@@ -38,7 +38,7 @@ const resourceLimits = { codeRangeSizeMb: 16 };
 
 export class PingThread {
   /** By session, because a client may have wrappers. */
-  readonly clients: Map<ClientSession, BoundClient> = new Map();
+  readonly clients: Map<PingedSession, BoundClient> = new Map();
   #running: RunningThread | null = null;
   #idle: NodeJS.Timeout | undefined;
   /** After a failure, only `bindToProcess` tries again. */
@@ -53,7 +53,7 @@ export class PingThread {
   }
 
   /** Where no thread can run, the client goes on without it. */
-  offer(session: ClientSession, queues: QueueListeners): void {
+  offer(session: PingedSession, queues: QueueListeners): void {
     if (this.#failure !== null) return;
     try {
       this.add(session, queues);
@@ -64,7 +64,7 @@ export class PingThread {
 
   /** @throws the runtime's error if it can't start a thread */
   add(
-    session: ClientSession,
+    session: PingedSession,
     queues: QueueListeners,
   ): RunningThread & { readonly client: BoundClient } {
     clearTimeout(this.#idle);
@@ -102,7 +102,7 @@ export class PingThread {
     return { worker, ready };
   }
 
-  #remove(session: ClientSession): void {
+  #remove(session: PingedSession): void {
     const client = this.clients.get(session);
     client?.end();
     if (!this.clients.delete(session) || this.clients.size > 0 || this.isExiting) return;

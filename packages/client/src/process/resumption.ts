@@ -1,5 +1,5 @@
 /** What the thread and the watchdog need to ping or resume a session. No page loads it. */
-import type { ClientSession } from "../session/session.ts";
+import type { PingedSession } from "./pinged-session.ts";
 
 export interface Resumption {
   /** The client's own member first. */
@@ -9,7 +9,7 @@ export interface Resumption {
   readonly greeting: string;
 }
 
-export function resumptionOf({ facts, urls }: ClientSession): Resumption {
+export function resumptionOf({ facts, urls }: PingedSession): Resumption {
   const ping = JSON.stringify({ id: 1, op: "ping", session: facts.credentials, lists: true });
   return { urls, ping, greeting: JSON.stringify(facts.greeting(1, [])) };
 }

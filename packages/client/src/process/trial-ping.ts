@@ -7,8 +7,8 @@
  * - `runTrials` runs in the thread as text, with the restrictions that `thread.ts` lists.
  */
 import type { Worker } from "node:worker_threads";
-import type { ClientSession } from "../session/session.ts";
 import type { DialWay } from "./dial-ways.ts";
+import type { PingedSession } from "./pinged-session.ts";
 import { resumptionOf } from "./resumption.ts";
 
 export interface TrialTerms {
@@ -19,13 +19,13 @@ export interface TrialTerms {
 }
 
 export class TrialPing {
-  readonly #session: ClientSession;
+  readonly #session: PingedSession;
   readonly #thread: Worker;
   readonly #askHub: () => Promise<unknown>;
   /** The outcome of a running trial, and the connection beside it. */
   #state: { outcome: Int32Array; connection: AbortSignal } | "due" | "over" = "due";
 
-  constructor(session: ClientSession, thread: Worker, askHub: () => Promise<unknown>) {
+  constructor(session: PingedSession, thread: Worker, askHub: () => Promise<unknown>) {
     this.#session = session;
     this.#thread = thread;
     this.#askHub = askHub;

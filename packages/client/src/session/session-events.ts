@@ -1,5 +1,4 @@
 /** The options, phases and events of a session. */
-import type { Reply } from "@copse/protocol";
 import type { CopseError } from "../errors.ts";
 import type { Socket } from "../transport/transport.ts";
 import type { ClockReading } from "./liveness.ts";
@@ -44,24 +43,6 @@ export interface SessionEvents {
   identities(hasLostAny: boolean, hasGainedAny: boolean, isOtherUser: boolean): void;
   /** A permanent refusal. */
   refused(error: CopseError): void;
-}
-
-/** Keeps a session alive from another thread while the event loop is blocked (`ping-thread.ts`). */
-export interface SessionStandIn {
-  /** True if it has ever resumed the present session, which closes the client's connection. */
-  readonly hasResumed: boolean;
-  /** True if it has lately reached the hub, so the client's next connection is a moment away. */
-  readonly isStandingIn: boolean;
-  /** Once the client is closed: resolves when its child processes have exited. */
-  readonly ended: Promise<unknown> | undefined;
-  /** The session, its state or its URLs have changed. */
-  update(isConnected: boolean, isClosed?: boolean): void;
-  /** Tells the session what has happened since the last look. */
-  look(): void;
-  /** The hub has answered a write. */
-  written(request: Record<string, unknown>, reply: Reply): void;
-  /** A timer that doesn't count the time in which the event loop is blocked. */
-  after(ms: number, run: () => void): () => void;
 }
 
 export type SessionPhase =
