@@ -24,9 +24,24 @@ jobs:
       - run: .github/check-commits.sh "origin/$GITHUB_BASE_REF"
 
   all:
-    name: Linux
+    name: Linux, ${{ matrix.shard }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        shard:
+          [
+            core,
+            generated,
+            simulation,
+            processes,
+            operations,
+            pages,
+            zookeeper,
+            packaging,
+            releases,
+          ]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -37,9 +52,8 @@ jobs:
           node-version: 26
       - name: What the tests drive besides copse
         run: sudo apt-get update && xargs -a .ci/packages sudo apt-get install --yes --no-install-recommends libcurator-recipes-java
-      # Without root, so some tests are skipped. The nightly workflow runs them.
-      - run: npm test
-      - run: npm run test:ci
+      # The shard's quick and `ci` tests. Without root, so some are skipped, which the nightly workflow runs.
+      - run: npm test -- --shard ${{ matrix.shard }}
 
   windows:
     name: Windows
