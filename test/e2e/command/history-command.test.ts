@@ -157,13 +157,15 @@ it("keeps the schemas of a policy when its limits change", async () => {
 
 it("restores a subtree to a time", async () => {
   const client = await connect(hub.url);
-  const early = new Date();
-  await until(async () => Date.now() > early.getTime() + 1);
+  // The hub's time only follows the wall clock, so it can differ from `Date.now()` (T1).
+  const hubTime = async () => (await client.stats()).time;
+  const early = new Date(await hubTime());
+  await until(async () => (await hubTime()) > early.getTime() + 1);
   await run("history", "on", "/app");
   await client.create("/app/a", "1", { parents: true });
   const { stat } = await client.create("/app/b", "1");
   const { zxid } = client;
-  await until(async () => Date.now() > stat.ctime);
+  await until(async () => (await hubTime()) > stat.ctime);
   await client.set("/app/a", "2", { why: "more" });
   await client.delete("/app/b");
   await client.create("/app/c", "new");
@@ -174,7 +176,7 @@ it("restores a subtree to a time", async () => {
     ["/app/b", "1"],
   ]);
   expect(await asOf(client, "/app", new Date(stat.ctime), { scope: "tree" })).toEqual(before);
-  expect((await asOf(client, "/app/a", new Date())).get("/app/a")?.data).toBe("2");
+  expect((await asOf(client, "/app/a", new Date(await hubTime()))).get("/app/a")?.data).toBe("2");
   for (const when of [early, new Date(0)])
     await expect(asOf(client, "/app", when)).rejects.toMatchObject({ code: "NO_HISTORY" });
   expect(await restore(client, "/app", zxid, { scope: "tree", dryRun: true })).toMatchObject({
