@@ -1,4 +1,4 @@
-// @module-tag ci
+// @module-tag full
 
 import type { Browser } from "playwright";
 import { afterAll, beforeAll, it } from "vitest";

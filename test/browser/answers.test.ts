@@ -62,7 +62,9 @@ it("asks for the role of a token, and completes what is typed in short", async (
   await page.getByRole("row", { name: /^admin yes/ }).waitFor();
 });
 
-it("looks back beside a busy znode, and says how far a history reaches", async () => {
+it("looks back beside a busy znode, and says how far a history reaches", {
+  tags: "full",
+}, async () => {
   const { mtime } = await team.admin.set("/config/shop", '{"title":"Then","maxItems":1}');
   await expect.poll(() => Date.now(), { timeout: 5_000 }).toBeGreaterThan(mtime + 1_000);
   await team.admin.set("/config/shop", '{"title":"Now","maxItems":1}');
@@ -89,7 +91,7 @@ it("looks back beside a busy znode, and says how far a history reaches", async (
   }
 });
 
-it("a large sorted table follows new and deleted children", async () => {
+it("a large sorted table follows new and deleted children", { tags: "full" }, async () => {
   const paths = Array.from({ length: 4_990 }, (_, at) => `/many/${1_000 + at}`);
   await createAll(["/many", ...paths]);
   await visit(page, "/many");
@@ -112,7 +114,7 @@ it("a large sorted table follows new and deleted children", async () => {
   await team.admin.delete("/many", { recursive: true });
 });
 
-it("the failed jobs return to the page that has rows", async () => {
+it("the failed jobs return to the page that has rows", { tags: "full" }, async () => {
   const paths = Array.from({ length: 12 }, (_, at) => `/mail/failed/job-00000000${10 + at}`);
   await createAll(["/mail", "/mail/jobs", "/mail/leases", "/mail/failed", ...paths]);
   await page.goto(`${team.page}/#/locks?text=/mail`);
@@ -122,7 +124,7 @@ it("the failed jobs return to the page that has rows", async () => {
   await page.getByRole("link", { name: "job-0000000010" }).waitFor();
 });
 
-it("breaks a lock by Enter, and says so also without a waiter", async () => {
+it("breaks a lock by Enter, and says so also without a waiter", { tags: "full" }, async () => {
   await lock(team.admin, "/locks/alone");
   await page.goto(`${team.page}/#/locks`);
   await button(page, "Queue").click();

@@ -23,7 +23,9 @@ const fill = (folder: string, length: number) =>
     ),
   ]);
 
-it("has one line for a txn, one value for a folder of tenants, and no marks in a new sentence", async () => {
+it("has one line for a txn, one value for a folder of tenants, and no marks in a new sentence", {
+  tags: "full",
+}, async () => {
   await fill("/config/tenants", 500);
   for (const [name, after] of [
     ["whole", "Winter sale: 20 % off"],

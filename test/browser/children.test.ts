@@ -41,7 +41,9 @@ async function fill(
   await visit(page, path);
 }
 
-it("sorts a thousand tenants whole, deletes them, and restores them by one Undo", async () => {
+it("sorts a thousand tenants whole, deletes them, and restores them by one Undo", {
+  tags: "full",
+}, async () => {
   await fill("/config/tenants", 1_000, (at) =>
     JSON.stringify({ plan: "free", credit: (500 - at) / 4 }),
   );
@@ -106,7 +108,9 @@ it("deletes only what the editor may delete and has seen, and names holders and 
   await beginsWith("t-5", "t-4", "t-2");
 });
 
-it("says when a folder is too large to sort, and a selection too large for one Undo", async () => {
+it("says when a folder is too large to sort, and a selection too large for one Undo", {
+  tags: "full",
+}, async () => {
   await team.admin.create("/copse/history/config/small", '{"bytes":4096}');
   await fill("/config/small", 30);
   await box("this page").click();
@@ -171,7 +175,9 @@ it("takes no selection to another folder, and says which values it could not sor
   expect(await page.getByText("Not sorted, and listed last: 1 value").count()).toBe(1);
 });
 
-it("keeps the columns beside a child with other keys, and follows a change of an ACL", async () => {
+it("keeps the columns beside a child with other keys, and follows a change of an ACL", {
+  tags: "full",
+}, async () => {
   await fill("/config/mixed", 5, (at) => ['{"other":1}', "secret"][at - 1] ?? `{"plan":"p${at}"}`);
   await page.getByRole("cell", { name: "p3", exact: true }).waitFor();
   await page.getByRole("cell", { name: "{ other }" }).waitFor();

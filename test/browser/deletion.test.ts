@@ -81,7 +81,9 @@ it("ends as a save ends: with a reason, a message that has the focus, and Undo",
   await page.locator("copse-change", { hasText: "3 created in /config: /config/old" }).waitFor();
 });
 
-it("shows and undoes a whole txn that is longer than one read of the history", async () => {
+it("shows and undoes a whole txn that is longer than one read of the history", {
+  tags: "full",
+}, async () => {
   await continueAsAdmin();
   await fill("/config/two/a", 5_200);
   await team.admin.create("/config/two/b", "second");
@@ -227,7 +229,9 @@ it("counts a subtree again that is too large to list", { tags: "full" }, async (
   await see("Undone: 10002 znodes");
 });
 
-it("shows that it is working on a slow line, and can't be cancelled then", async () => {
+it("shows that it is working on a slow line, and can't be cancelled then", {
+  tags: "full",
+}, async () => {
   const relay = new Relay();
   relay.to = Number(new URL(team.page).port);
   onTestFinished(() => relay.close());

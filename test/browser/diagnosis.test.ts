@@ -97,7 +97,7 @@ it("gives the all-clear for a healthy hub, but only to an admin", async () => {
   });
 });
 
-it("explains six incidents", { timeout: 600_000 }, async () => {
+it("explains six incidents", { tags: "full", timeout: 600_000 }, async () => {
   // Those of locks take a minute, in which the others happen.
   await stageLocks();
   await flood();

@@ -20,7 +20,7 @@ async function viewOf(port: number) {
   return opened.page;
 }
 
-it("names etcd and a vanished member, and shows no disk", async () => {
+it("names etcd and a vanished member, and shows no disk", { tags: "full" }, async () => {
   if (!hasEtcd("members on etcd")) return;
   const { members } = await EnsembleProcesses.start(3, { etcd: await EtcdProcesses.start(1) });
   await members[2]!.process.kill9();

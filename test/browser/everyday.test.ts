@@ -53,7 +53,9 @@ afterAll(async () => {
   killAll();
 });
 
-it("notes strangers without failing, and links a full quota to its folder", async () => {
+it("notes strangers without failing, and links a full quota to its folder", {
+  tags: "full",
+}, async () => {
   const headers = { origin: "https://www.example.com" };
   for (let count = 0; count < 5; count++)
     await expect(RawClient.open(`${url}/v1`, { headers })).rejects.toThrow("403");
@@ -125,7 +127,7 @@ it("tells similar names apart, and shows a binary counter", async () => {
   await photograph("names");
 });
 
-it("names the subscribers before a move or a delete", async () => {
+it("names the subscribers before a move or a delete", { tags: "full" }, async () => {
   const reader = await RawClient.connect(`${url}/v1`, {
     auth: [{ scheme: "token", credential: token }],
   });
@@ -141,23 +143,27 @@ it("names the subscribers before a move or a delete", async () => {
   await reader.cut();
 });
 
-it.each([200, 900])("keeps the place in a draining queue of %i", async (length) => {
-  const { path: top } = await copse.create(`/queue-${length}`);
-  const paths = Array.from({ length }, (_, at) => `${top}/job-${1_000 + at}`);
-  await copse.multi(paths.map((path) => ({ op: "create", path })));
-  const row = (at: number) => page.locator(`[role=treeitem][data-path="${paths[at]}"]`);
-  await go(`#/n${paths[120]}`);
-  await row(115).click();
-  await page.getByRole("heading", { name: "job-1115" }).waitFor();
-  const before = await row(115).boundingBox();
-  await copse.multi(paths.slice(0, 60).map((path) => ({ op: "delete", path })));
-  await expect.poll(() => row(115).getAttribute("aria-posinset")).toBe("56");
-  expect(await row(115).boundingBox()).toEqual(before);
-  await copse.delete(paths[115]!);
-  await row(115).waitFor({ state: "detached" });
-  await page.getByRole("tree").press("ArrowDown");
-  await page.getByRole("heading", { name: "job-1116" }).waitFor();
-});
+it.each([200, 900])(
+  "keeps the place in a draining queue of %i",
+  { tags: "full" },
+  async (length) => {
+    const { path: top } = await copse.create(`/queue-${length}`);
+    const paths = Array.from({ length }, (_, at) => `${top}/job-${1_000 + at}`);
+    await copse.multi(paths.map((path) => ({ op: "create", path })));
+    const row = (at: number) => page.locator(`[role=treeitem][data-path="${paths[at]}"]`);
+    await go(`#/n${paths[120]}`);
+    await row(115).click();
+    await page.getByRole("heading", { name: "job-1115" }).waitFor();
+    const before = await row(115).boundingBox();
+    await copse.multi(paths.slice(0, 60).map((path) => ({ op: "delete", path })));
+    await expect.poll(() => row(115).getAttribute("aria-posinset")).toBe("56");
+    expect(await row(115).boundingBox()).toEqual(before);
+    await copse.delete(paths[115]!);
+    await row(115).waitFor({ state: "detached" });
+    await page.getByRole("tree").press("ArrowDown");
+    await page.getByRole("heading", { name: "job-1116" }).waitFor();
+  },
+);
 
 it("offers no empty form for a value that is too large when laid out", async () => {
   await copse.create("/large", JSON.stringify({ name: "a", ids: Array(50_000).fill(1) }));

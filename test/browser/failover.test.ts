@@ -11,6 +11,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { copse, copseWith, freePort, killAll, Process, until } from "../support/processes.ts";
 import { proxyCommand } from "../support/proxy-programs.ts";
+import { sampled } from "../support/sizes.ts";
 import { inspect } from "../support/team-page.ts";
 import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
 
@@ -129,17 +130,22 @@ describe.runIf(isHere)("behind nginx", () => {
     );
   }
 
-  it.each([
-    ["Import", "create", 3, "At least 500 of 4,951 znodes had reached /app/Import-create."],
-    ["Copy", "create", 3, "At least 500 of 4,951 znodes had reached /app/Copy-create."],
-    ["Move", "create", 3, "At least 500 of 4,951 znodes had reached /app/Move-create."],
-    [
-      "Move",
-      "delete",
-      1,
-      "The copy is at /app/Move-delete. All or a part of /app/source may remain.",
-    ],
-  ])(
+  it.each(
+    sampled(
+      [
+        ["Import", "create", 3, "At least 500 of 4,951 znodes had reached /app/Import-create."],
+        ["Copy", "create", 3, "At least 500 of 4,951 znodes had reached /app/Copy-create."],
+        ["Move", "create", 3, "At least 500 of 4,951 znodes had reached /app/Move-create."],
+        [
+          "Move",
+          "delete",
+          1,
+          "The copy is at /app/Move-delete. All or a part of /app/source may remain.",
+        ],
+      ],
+      3,
+    ),
+  )(
     "%s keeps its dialog if the majority is lost at a %s, and ends with all znodes",
     { timeout: 180_000 },
     async (action, op, nth, progress) => {

@@ -12,6 +12,7 @@ import { launch, openPage } from "../support/chromium.ts";
 import { startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
+import { sampled } from "../support/sizes.ts";
 
 type HubSpeed = "quick" | "slow" | "dead";
 
@@ -62,12 +63,14 @@ async function visit(speed: HubSpeed, code: string, html = "") {
   return { line, complaints, seen, paintsUpTo };
 }
 
-describe.each([
-  ["below", "h(ReaderProvider, { url }, waiting(value))"],
-  ["above", "waiting(h(ReaderProvider, { url }, value))"],
-  ["below, in strict mode,", "h(StrictMode, null, h(CopseProvider, { url }, waiting(value)))"],
-  ["above, in strict mode,", "h(StrictMode, null, waiting(h(ReaderProvider, { url }, value)))"],
-])("a boundary %s the provider", (place, tree) => {
+describe.each(
+  sampled([
+    ["below", "h(ReaderProvider, { url }, waiting(value))"],
+    ["above", "waiting(h(ReaderProvider, { url }, value))"],
+    ["below, in strict mode,", "h(StrictMode, null, h(CopseProvider, { url }, waiting(value)))"],
+    ["above, in strict mode,", "h(StrictMode, null, waiting(h(ReaderProvider, { url }, value)))"],
+  ]),
+)("a boundary %s the provider", (place, tree) => {
   const pageWith = (props: string): string => `const value = h(Value, ${props}); render(${tree});`;
 
   it.each(["quick", "slow"] as const)("shows only its fallback for a %s hub", async (speed) => {

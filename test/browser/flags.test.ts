@@ -157,7 +157,9 @@ it("says what a user gets, and why", async () => {
   expectNoComplaints(opened);
 });
 
-it("shows the schema of zod without its pattern and its technical bounds", async () => {
+it("shows the schema of zod without its pattern and its technical bounds", {
+  tags: "full",
+}, async () => {
   const schema = z.toJSONSchema(z.object({ mail: z.email(), limit: z.number().int().min(1) }));
   await copse.create("/copse/history/zod", JSON.stringify({ schema: { ".": schema } }), {
     parents: true,

@@ -2,7 +2,7 @@
  * Types and clicks at random in generated forms. The stored value must differ from the old value
  * in exactly the places that the review lists, and as it lists them.
  */
-// @module-tag ci
+// @module-tag full
 
 import * as fc from "fast-check";
 import type { Page } from "playwright";

@@ -69,7 +69,9 @@ it("the inspector turns the history on, names authors and reasons, compares two 
   await page.close();
 });
 
-it("with 28 versions, a difference opens in view, ages go on, and a double click undoes once", async () => {
+it("with 28 versions, a difference opens in view, ages go on, and a double click undoes once", {
+  tags: "full",
+}, async () => {
   const shop = (size: number, locale = "de-DE"): string => JSON.stringify({ size, locale });
   await ann.create("/copse/history/shop", "{}", { parents: true });
   await ann.create("/shop", shop(0));

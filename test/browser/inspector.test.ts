@@ -92,7 +92,7 @@ describe("the tree", () => {
     await page.close();
   });
 
-  it("has few rows in the page, however many siblings there are", async () => {
+  it("has few rows in the page, however many siblings there are", { tags: "full" }, async () => {
     const lines = Array.from({ length: 20_000 }, (_, at) =>
       JSON.stringify({ path: `n${String(at).padStart(5, "0")}` }),
     ).join("\n");
@@ -390,7 +390,7 @@ describe("a new znode", () => {
     ["ephemeral-sequential", "", "/modes/0000000005", { ephemeralOwner: expect.any(String) }],
   ] as const;
 
-  it("may be of every kind", async () => {
+  it("may be of every kind", { tags: "full" }, async () => {
     await run("create", "/modes");
     const client = await connect(hub.url);
     const opened = await open("/modes");
@@ -474,7 +474,9 @@ describe("the connection", () => {
     await page.close();
   });
 
-  it("is shown when its session has expired, and continues in another", async () => {
+  it("is shown when its session has expired, and continues in another", {
+    tags: "full",
+  }, async () => {
     const data = join(folder, "expired");
     const port = await freePort();
     const own = await serve(data, port, "--log-level", "error");

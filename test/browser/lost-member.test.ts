@@ -78,7 +78,9 @@ it("goes on at another member, logged in, and claims no health once it reaches n
   }
 });
 
-it("goes on if it was opened before the hub was founded, and a phone shows what is down", async () => {
+it("goes on if it was opened before the hub was founded, and a phone shows what is down", {
+  tags: "full",
+}, async () => {
   const port = await freePort();
   const listed = [22, 23, 24].map((host) => `127.0.0.${host}:${port}`);
   const folder = join(temporaryFolder("unfounded"), "hub");
@@ -109,7 +111,9 @@ it("goes on if it was opened before the hub was founded, and a phone shows what 
   expect(await page.locator("h1 .hub").evaluate(hiddenPixels)).toBe(0);
 });
 
-it("leads to another member for a view that is missing, and for an invitation", async () => {
+it("leads to another member for a view that is missing, and for an invitation", {
+  tags: "full",
+}, async () => {
   const { members, urls, configs } = await startInitHub();
   const [own, ...others] = urls.map((url) => `${url.replace("ws", "http")}/`);
   const token = await tokenFrom(configs[0]![1]!, "ada", "admin");

@@ -1,4 +1,4 @@
-// @module-tag ci
+// @module-tag full
 
 import { connect } from "@copse/client";
 import { workQueue } from "@copse/recipes/work-queue";

@@ -91,8 +91,9 @@ async function followsBehindProxies(browser: DrivenPage | null): Promise<void> {
   }
 }
 
-it("Chromium follows a value behind each proxy", async () =>
-  followsBehindProxies(await chromium()));
+it("Chromium follows a value behind each proxy", { tags: "full" }, async () =>
+  followsBehindProxies(await chromium()),
+);
 it("so does Firefox", { tags: "full" }, async () => followsBehindProxies(await Firefox.start()));
 it("so does Firefox 100", { tags: "full" }, async () =>
   followsBehindProxies(await Firefox.start(true)),
@@ -212,7 +213,7 @@ it.each([
   "WebSocket = class { constructor() { throw new DOMException('insecure', 'SecurityError'); } }",
   // As in React Native.
   "delete window.WebSocket; delete Response.prototype.body; URL = class { constructor(url) { this.href = url + '/'; } }",
-])("both clients work after %s", async (code) => {
+])("both clients work after %s", { tags: "full" }, async (code) => {
   const { writer, page } = await site(() => `<script>${code}</script>`);
   const browser = await chromium();
   for (const query of ["?open", "?reader"]) {

@@ -12,7 +12,7 @@ import { launch } from "../support/chromium.ts";
 import { HttpProxy } from "../support/http-proxy.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
-import { isFull } from "../support/sizes.ts";
+import { isFull, sampled } from "../support/sizes.ts";
 
 declare const seen: string[];
 declare const store: { reject(error: unknown): void };
@@ -130,7 +130,7 @@ const withdrawnForLocale = {
 
 const clients = ["client", "reader"];
 
-describe.each(clients)("a page with a %s", (client) => {
+describe.each(sampled(clients))("a page with a %s", (client) => {
   it("rejects a canary on which its listener throws, without an uncaught error", async () => {
     const page = await openTab(plain, `&${client}`);
     expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
@@ -263,47 +263,50 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
   });
 });
 
-describe.each(clients)("an error boundary that rejects, in strict mode, with a %s", (client) => {
-  const failures = async (page: Page): Promise<number> =>
-    (await seenBy(page)).filter(
-      (text, at, all) => text === "Something went wrong." && text !== all[at - 1],
-    ).length;
+describe.each(sampled(clients))(
+  "an error boundary that rejects, in strict mode, with a %s",
+  (client) => {
+    const failures = async (page: Page): Promise<number> =>
+      (await seenBy(page)).filter(
+        (text, at, all) => text === "Something went wrong." && text !== all[at - 1],
+      ).length;
 
-  it("returns from a bad stable value to the last good one, and accepts the next", async () => {
-    const page = await openTab(react, `&${client}`);
-    expect(await page.evaluate(() => mounts)).toBe(2);
-    await copse.set(path, dataOf(broken));
-    await counts().toMatchObject({ total: 1, rejected: 1, reasons: withdrawnForLocale.reasons });
-    await shows(page, german);
-    await copse.set(path, dataOf("en-US"));
-    await shows(page, english);
-    expect([await failures(page), uncaught]).toEqual([1, []]);
-  });
+    it("returns from a bad stable value to the last good one, and accepts the next", async () => {
+      const page = await openTab(react, `&${client}`);
+      expect(await page.evaluate(() => mounts)).toBe(2);
+      await copse.set(path, dataOf(broken));
+      await counts().toMatchObject({ total: 1, rejected: 1, reasons: withdrawnForLocale.reasons });
+      await shows(page, german);
+      await copse.set(path, dataOf("en-US"));
+      await shows(page, english);
+      expect([await failures(page), uncaught]).toEqual([1, []]);
+    });
 
-  it("rejects a bad canary once, and shows a good one until it is promoted", async () => {
-    const page = await openTab(react, `&${client}`);
-    expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
-    await shows(page, german);
-    await counts().toMatchObject({ current: 1, rejected: 0 });
-    const result = tryOut("en-US", { holdMs: 2_000 });
-    await shows(page, "on trial");
-    expect(await result).toMatchObject({ outcome: "promoted" });
-    await page.getByText("on trial").waitFor({ state: "detached" });
-    const texts = await seenBy(page);
-    expect([...new Set(texts.slice(texts.lastIndexOf(german) + 1))]).toEqual([english]);
-    expect(texts.slice(texts.indexOf("Something went wrong.")).join(" ")).not.toMatch(
-      `${english} ${german}`,
-    );
-    expect([await failures(page), uncaught]).toEqual([1, []]);
-  });
+    it("rejects a bad canary once, and shows a good one until it is promoted", async () => {
+      const page = await openTab(react, `&${client}`);
+      expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
+      await shows(page, german);
+      await counts().toMatchObject({ current: 1, rejected: 0 });
+      const result = tryOut("en-US", { holdMs: 2_000 });
+      await shows(page, "on trial");
+      expect(await result).toMatchObject({ outcome: "promoted" });
+      await page.getByText("on trial").waitFor({ state: "detached" });
+      const texts = await seenBy(page);
+      expect([...new Set(texts.slice(texts.lastIndexOf(german) + 1))]).toEqual([english]);
+      expect(texts.slice(texts.indexOf("Something went wrong.")).join(" ")).not.toMatch(
+        `${english} ${german}`,
+      );
+      expect([await failures(page), uncaught]).toEqual([1, []]);
+    });
 
-  it("shows the initial value to a visitor who arrives while the value is bad", {
-    tags: "full",
-  }, async () => {
-    await copse.set(path, dataOf(broken));
-    const page = await openTab(react, `&${client}`, english);
-    await counts().toMatchObject({ total: 1, rejected: 1 });
-    await shows(page, english);
-    expect([await failures(page), uncaught]).toEqual([1, []]);
-  });
-});
+    it("shows the initial value to a visitor who arrives while the value is bad", {
+      tags: "full",
+    }, async () => {
+      await copse.set(path, dataOf(broken));
+      const page = await openTab(react, `&${client}`, english);
+      await counts().toMatchObject({ total: 1, rejected: 1 });
+      await shows(page, english);
+      expect([await failures(page), uncaught]).toEqual([1, []]);
+    });
+  },
+);

@@ -72,7 +72,9 @@ async function tryOut(page: Page, text: string): Promise<void> {
   await page.getByRole("button", { name: "Try on a few first" }).click();
 }
 
-it("counts the subscribers but not itself, and lists a rejected value with its undo", async () => {
+it("counts the subscribers but not itself, and lists a rejected value with its undo", {
+  tags: "full",
+}, async () => {
   const stores = await follow("/config/shop", 2);
   const opened = await open("/n/config/shop");
   const { page } = opened;
@@ -142,7 +144,7 @@ it("tries a value on a few first, keeps a withdrawn edit, and warns before it is
   await until(async () => stores.every((store) => store.get() === good));
 });
 
-it("shows and withdraws the rollout of another driver", async () => {
+it("shows and withdraws the rollout of another driver", { tags: "full" }, async () => {
   await follow("/config/other", 0);
   const opened = await open("/n/config/other");
   const result = rollout(copse, [{ path: "/config/other", data: bad }]);

@@ -138,7 +138,7 @@ it("a page connects with modules from another origin", async () => {
   await modules.close();
 });
 
-it("a page connects while the tab that has the connection hangs", async () => {
+it("a page connects while the tab that has the connection hangs", { tags: "full" }, async () => {
   const name = `copse ${JSON.stringify([hub.url, "ben"])}`;
   const hanging = `
     await new Promise((has) => {
@@ -156,7 +156,7 @@ it("a page connects while the tab that has the connection hangs", async () => {
   await page.close();
 });
 
-it("a page connects if its user blocks cookies", async () => {
+it("a page connects if its user blocks cookies", { tags: "full" }, async () => {
   const profile = temporaryFolder("no-cookies");
   mkdirSync(join(profile, "Default"));
   const settings = { profile: { default_content_setting_values: { cookies: 2 } } };

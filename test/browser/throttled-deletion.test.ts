@@ -1,5 +1,5 @@
 /** A deletion needs several requests for each znode, which may exceed the session's rate. */
-// @module-tag ci
+// @module-tag full
 
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";

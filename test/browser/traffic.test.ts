@@ -1,5 +1,5 @@
 /** The inspector downloads what it shows. Its line has 8 Mbit/s. */
-// @module-tag ci
+// @module-tag full
 
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -115,6 +115,7 @@ it("imports an export below the chosen znode, or over another, with its ACLs", a
 
 it.each(["admin", "editor"] as const)(
   "an %s imports, copies and moves a queue with its counter",
+  { tags: "full" },
   async (role) => {
     const top = `/config/${role}`;
     await usedQueue(`${top}/mail`);
@@ -239,7 +240,7 @@ it("an interrupted move says what is done, and stops at another client's znode",
   await end(opened);
 });
 
-it("names the parents that a copy creates", async () => {
+it("names the parents that a copy creates", { tags: "full" }, async () => {
   const opened = await open("overview");
   const { page } = opened;
   await choose(page, "/config/flags", "Copy to …");
@@ -277,7 +278,7 @@ it("says who can read more afterwards, by rules or by an ACL", async () => {
   await end(opened);
 });
 
-it("explains a wrong path, a binary file and an unreadable child", async () => {
+it("explains a wrong path, a binary file and an unreadable child", { tags: "full" }, async () => {
   await team.admin.create("/config/mixed");
   await team.admin.create("/config/mixed/hidden", "x", { acl: admins });
   const opened = await open("overview");
@@ -299,7 +300,7 @@ it("explains a wrong path, a binary file and an unreadable child", async () => {
   await end(opened);
 });
 
-it("a dry run names what the hub would refuse", async () => {
+it("a dry run names what the hub would refuse", { tags: "full" }, async () => {
   const { admin } = team;
   await admin.create("/config/many");
   const children = Array.from({ length: 600 }, (_, at) => `/config/many/n${100 + at}`);

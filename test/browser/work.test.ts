@@ -233,7 +233,9 @@ it("breaks a lock, frees a job and puts a failed one back on a phone", async () 
   expectNoComplaints(opened);
 });
 
-it("shows overdue runs and failing keys, whatever nonsense the znodes of recipes hold", async () => {
+it("shows overdue runs and failing keys, whatever nonsense the znodes of recipes hold", {
+  tags: "full",
+}, async () => {
   const odd = await serve(join(temporaryFolder("odd"), "data"), await freePort());
   const copse = await connect(odd.url);
   const ended = "2001-01-01T00:00:00.000Z";
@@ -263,7 +265,9 @@ it("shows overdue runs and failing keys, whatever nonsense the znodes of recipes
   await Promise.all([page.close(), copse.close()]);
 });
 
-it("counts a semaphore's holders apart from the waiters that gave up", async () => {
+it("counts a semaphore's holders apart from the waiters that gave up", {
+  tags: "full",
+}, async () => {
   const take = (waitMs?: number) => semaphore(workers[0]!, "/pool", { permits: 2, waitMs });
   const [held] = await Promise.all([take(), take()]);
   await expect(take(1_000)).rejects.toMatchObject({ code: "TIMEOUT" });
@@ -301,7 +305,7 @@ it("Delete and rm -r name the holders below the path, and no others", async () =
   expect((await command(hub.url, "rm", "-r", "/idle")).err).toBe("");
 });
 
-it("mouse and keyboard resize the tree, which keeps its width", async () => {
+it("mouse and keyboard resize the tree, which keeps its width", { tags: "full" }, async () => {
   const { page } = await openPage(browser, `${hub.page}/#/n/locks`);
   await page.setViewportSize({ width: 1_440, height: 900 });
   const splitter = page.getByRole("separator", { name: "Width of the tree" });
@@ -325,7 +329,7 @@ it("mouse and keyboard resize the tree, which keeps its width", async () => {
   await page.close();
 });
 
-it("lets the age of the last run grow while the hub is down", async () => {
+it("lets the age of the last run grow while the hub is down", { tags: "full" }, async () => {
   const { page } = await openPage(browser, hub.page);
   const job = page
     .getByRole("listitem")

@@ -6,7 +6,7 @@
  * It is also the ordinary day: workers and readers run through these steps, further routines and
  * the runbooks. After each step, they must be unharmed, and `copse status` must exit with 0.
  */
-// @module-tag ci
+// @module-tag full
 
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -309,7 +309,7 @@ describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 
     }
   });
 
-  it("every command of the runbooks works", { tags: "full" }, async () => {
+  it("every command of the runbooks works", async () => {
     mayUse("the runbooks", ["fuser", "psmisc"]);
     await followRunbooks({ project, start, type }, async () => {
       await workers!.expectUnharmed();
@@ -333,9 +333,7 @@ describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 
     expect(left).toEqual([]);
   });
 
-  it("a restore with stopped workers starts at once, and their tokens keep rising", {
-    tags: "full",
-  }, async () => {
+  it("a restore with stopped workers starts at once, and their tokens keep rising", async () => {
     await workers!.stop();
     await type("copse snapshot save last.snap --config $HUB");
     await Promise.all([first, ...members.values()].map((member) => stop(member)));

@@ -1,5 +1,5 @@
 /** The API reference shows the types that we ship, and a reader finds the functions first. */
-// @module-tag ci
+// @module-tag full
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -80,7 +80,9 @@ it("records its step at SIGINT, and all its steps in one znode", async () => {
   expect(children.map(({ stat }) => stat.version + 1)).toEqual([worker.out.match(/step/g)!.length]);
 });
 
-it("X13: ends at SIGTERM while the hub is down, also if it was never reachable", async () => {
+it("X13: ends at SIGTERM while the hub is down, also if it was never reachable", {
+  tags: "full",
+}, async () => {
   const leader = await startWorker();
   await leader.printed(leading);
   await hub.process.kill9();
@@ -158,7 +160,9 @@ async function breakLead(client: Copse): Promise<void> {
 }
 
 describe("with a function that", () => {
-  it("waits in a Node timer, it survives a broken lead, and stops without an error", async () => {
+  it("waits in a Node timer, it survives a broken lead, and stops without an error", {
+    tags: "full",
+  }, async () => {
     const worker = await startWorker(hub.url, traced("await pause(60_000, null, { signal });"));
     await worker.printed(/begun/);
     await breakLead(await operator());
@@ -179,7 +183,7 @@ describe("with a function that", () => {
     expectOneAtATime(failing, healthy);
   });
 
-  it("X13: hangs, it leads after SIGTERM until Ctrl-C", async () => {
+  it("X13: hangs, it leads after SIGTERM until Ctrl-C", { tags: "full" }, async () => {
     const hung = await startWorker(hub.url, hangs);
     await hung.printed(/begun/);
     const next = await startWorker(hub.url, traced("$&"));

@@ -78,7 +78,7 @@ function testInstalled(name: string, script: string): void {
     expect(await run(process.execPath, "run.js", hubUrl)).toBe(String(checksInSuite));
   });
 
-  it("keeps a lock through a blocked event loop", async () => {
+  it("keeps a lock through a blocked event loop", { tags: "full" }, async () => {
     const code = `${blockedHolder} console.log(await holdBlocked("${hubUrl}"));`;
     expect(await run(process.execPath, "--input-type=module", "--eval", code)).toBe("held");
   });

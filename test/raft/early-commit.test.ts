@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
+import { sampled } from "../support/sizes.ts";
 
 const model = join(import.meta.dirname, "early-commit.pml");
 const bounds = [
@@ -25,17 +26,22 @@ async function search(terms: number, entries: number, ...bugs: string[]): Promis
 }
 
 describe.runIf(mayUse("the model", ["spin", "spin"], ["gcc", "gcc"]))("early commit", () => {
-  it.each(bounds)("is safe in $terms terms with logs of $entries", async ({ terms, entries }) => {
-    const report = await search(terms, entries);
-    expect(report).toContain("errors: 0");
-    expect(report).not.toMatch(/not completed|too small|out of memory/);
-  });
+  it.each(sampled(bounds))(
+    "is safe in $terms terms with logs of $entries",
+    async ({ terms, entries }) => {
+      const report = await search(terms, entries);
+      expect(report).toContain("errors: 0");
+      expect(report).not.toMatch(/not completed|too small|out of memory/);
+    },
+  );
 
-  it.each([
-    { bug: "BEFORE_SYNC", broken: "keepsCommitted" },
-    { bug: "LATER_TERM", broken: "isReadFresh" },
-    { bug: "BLIND_BARRIER", broken: "isReadFresh" },
-  ])("with the bug $bug violates $broken", async ({ bug, broken }) => {
+  it.each(
+    sampled([
+      { bug: "BEFORE_SYNC", broken: "keepsCommitted" },
+      { bug: "LATER_TERM", broken: "isReadFresh" },
+      { bug: "BLIND_BARRIER", broken: "isReadFresh" },
+    ]),
+  )("with the bug $bug violates $broken", async ({ bug, broken }) => {
     expect(await search(3, 2, bug)).toContain(`assertion violated ${broken}`);
   });
 });

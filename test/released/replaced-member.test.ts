@@ -18,7 +18,7 @@ it.each(releases().filter((commit) => existsSync(join(records, commit, name))))(
   (commit) => expectWhole(JSON.parse(recorded(commit, name))),
 );
 
-it("the samples for the next record open whole too", async () => {
+it("the samples for the next record open whole too", { tags: "full" }, async () => {
   const files = await replacedMemberSamples(command);
   const kindsWith = (id: string, text: string): string[] =>
     Object.entries(files)

@@ -14,7 +14,7 @@ const previous = previousCommit();
 const failedOnce = [272, 852];
 
 describe.runIf(hasCommit("the client of the last release", previous))("a client", () => {
-  it("finishes what the last release finishes", { timeout: 3_600_000 }, async () => {
+  it("finishes what the last release finishes", { tags: "full", timeout: 3_600_000 }, async () => {
     const seeds = Array.from({ length: sized(200, 2_500) }, (_, step) => 1 + step);
     const losses = [];
     for (const scene of [...seeds, ...failedOnce].map(sceneOf)) {

@@ -41,7 +41,7 @@ describe("a start", () => {
     expect(await replayed(hub)).toBeLessThan(200);
   });
 
-  it("counts the txns of a batch", { tags: "ci" }, async () => {
+  it("counts the txns of a batch", { tags: "full" }, async () => {
     const { hub, copse, leader } = await started(1, { snapshotLogBytes: 1e9 });
     for (let batch = 0; batch < 404; batch++)
       await hub.until(Promise.all(Array.from({ length: 500 }, () => copse.set("/a", ""))));

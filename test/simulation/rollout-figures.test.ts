@@ -7,7 +7,7 @@
  * each can have errors of its own. `rollouts.test.ts` has real ones. The nightly run has
  * `COPSE_SEEDS=100`, and checks the percentages.
  */
-// @module-tag ci
+// @module-tag full
 
 import type { Copse } from "@copse/client";
 import { bucketOf } from "@copse/client/canary";

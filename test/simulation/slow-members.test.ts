@@ -73,7 +73,7 @@ describe("a leader that is far from the others", () => {
     expect(hub.leader.id).toBe(leader.id);
   });
 
-  it("stays while its load may be the reason", async () => {
+  it("stays while its load may be the reason", { tags: "full" }, async () => {
     const hub = await startHub();
     const { leader } = hub;
     const copse = await hub.connect(leader);
@@ -85,7 +85,7 @@ describe("a leader that is far from the others", () => {
     expect(hub.leader.id).toBe(leader.id);
   });
 
-  it("waits ten minutes after another member's hand-over", async () => {
+  it("waits ten minutes after another member's hand-over", { tags: "full" }, async () => {
     const hub = await startHub();
     moveAway(hub, hub.leader, 35);
     await hub.advance(30_000);
@@ -96,7 +96,7 @@ describe("a leader that is far from the others", () => {
     expect(hub.traced("hand-over-for-speed")).toHaveLength(2);
   });
 
-  it("stays if an operator chose it, until it is remote", async () => {
+  it("stays if an operator chose it, until it is remote", { tags: "full" }, async () => {
     const hub = await startHub();
     const [far] = hub.followers;
     moveAway(hub, far, 35);

@@ -91,7 +91,7 @@ it.each([
   expect(outcomeOf(text)).toEqual({ json });
 });
 
-it("needs linear time for keys and aliases", () => {
+it("needs linear time for keys and aliases", { tags: "full" }, () => {
   const cpuMsOf = (count: number): number => {
     const lines = Array.from({ length: count }, (_, at) => `k${at}: ${at % 2 ? "*a" : "&a 1"}`);
     const before = process.cpuUsage();

@@ -29,7 +29,7 @@ it("refuses nothing because of garbage", async () => {
   expect(changes).toEqual([]);
 });
 
-it("refuses nothing because of garbage, if collections are slow", { tags: "ci" }, async () => {
+it("refuses nothing because of garbage, if collections are slow", { tags: "full" }, async () => {
   const slow = Array.from({ length: 2_000_000 }, () => ({}));
   const { changes, looked } = watched({ live: 50, garbage: 45 });
   await looked(5);
@@ -50,7 +50,7 @@ it("refuses growth while the heap is full, until memory is free again", {
   await expect.poll(() => changes).toEqual([true, false]);
 });
 
-it("refuses nothing if the caches make room, even if they are late", { tags: "ci" }, async () => {
+it("refuses nothing if the caches make room, even if they are late", { tags: "full" }, async () => {
   const heap = { live: 85, garbage: 10 };
   const { changes, looked, watch } = watched(heap);
   let requests = 0;

@@ -132,6 +132,7 @@ it.concurrent("[A13] so does removing an admin, or an issuer", async () => {
 });
 
 it.concurrent("a command ends if its key is removed, unless it can get a new token from a file", {
+  tags: "full",
   timeout: 180_000,
 }, async () => {
   const { url, hub, folder, tokenOf, edit } = await startFolder();

@@ -71,7 +71,7 @@ it.each([
   await relink();
 });
 
-it("takes one that is not valid yet when it begins", async () => {
+it("takes one that is not valid yet when it begins", { tags: "full" }, async () => {
   if (!mayUse("a CA whose clock is ahead", ["faketime", "faketime"])) return;
   const { hub, renew } = await start();
   const [member, pair] = [hub.members[2]!, signed(first, "3")];
@@ -82,7 +82,7 @@ it("takes one that is not valid yet when it begins", async () => {
   await member.process.printed(/read the certificate for peers/);
 });
 
-it("takes one whose CA is not valid yet when that begins", async () => {
+it("takes one whose CA is not valid yet when that begins", { tags: "full" }, async () => {
   if (!mayUse("a CA whose clock is ahead", ["faketime", "faketime"])) return;
   const { hub, renew } = await start();
   const [member, pair] = [hub.members[2]!, signed(second, "3")];
@@ -93,7 +93,9 @@ it("takes one whose CA is not valid yet when that begins", async () => {
   await member.process.printed(/read the certificate for peers/);
 });
 
-it("renews certificates that serve only one end of a link, and changes the CA", async () => {
+it("renews certificates that serve only one end of a link, and changes the CA", {
+  tags: "full",
+}, async () => {
   const usageOf = (id: string) => ({ 1: "serverAuth", 3: "clientAuth" })[id] ?? "";
   const { hub, renew, relink } = await start(usageOf);
   for (const [by, cas] of [

@@ -3,7 +3,7 @@
  * and an apply without a hotfix in its way is refused only if its commit is stale. No job
  * passes `--on-drift overwrite`.
  */
-// @module-tag ci
+// @module-tag full
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -182,7 +182,9 @@ it("a proxy that closes silent connections after 20 s closes none", { tags: "ful
   proxy.close();
 });
 
-it("HTTP takes over if no frame arrives, until a WebSocket delivers one", async () => {
+it("HTTP takes over if no frame arrives, until a WebSocket delivers one", {
+  tags: "full",
+}, async () => {
   const { proxy, url } = await behind({ upgrades: "mute" });
   const copse = await connect(url, { readOnly: true, sessionTimeoutMs: 6_000 });
   const states: string[] = [];

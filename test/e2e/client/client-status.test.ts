@@ -44,7 +44,7 @@ async function portOf(server: Server): Promise<number> {
 }
 
 describe("a connection that breaks soon after it has opened", () => {
-  it("is tried again after longer and longer waits", async () => {
+  it("is tried again after longer and longer waits", { tags: "full" }, async () => {
     const relays = [new Relay(), new Relay()];
     const ports = await Promise.all(relays.map((relay) => relay.listen()));
     for (const relay of relays) Object.assign(relay, { to: hub.port, bytesMax: 65_536 });
@@ -89,7 +89,7 @@ describe("a failed connect reports its cause:", () => {
     expect((await refusal(`ws://127.0.0.1:${await portOf(proxy)}`)).message).toContain("401");
   });
 
-  it("a server that is no hub, and one that never answers", async () => {
+  it("a server that is no hub, and one that never answers", { tags: "full" }, async () => {
     const silent = createTcpServer(() => {});
     const url = `ws://127.0.0.1:${await portOf(silent as Server)}`;
     expect((await refusal(url, { sessionTimeoutMs: 4_000 })).message).toContain(
@@ -100,7 +100,7 @@ describe("a failed connect reports its cause:", () => {
     );
   });
 
-  it("missing credentials, with the error of the application", async () => {
+  it("missing credentials, with the error of the application", { tags: "full" }, async () => {
     const thrown = new Error("the token's server is down");
     const error = await refusal(hub.url, {
       auth: () => {

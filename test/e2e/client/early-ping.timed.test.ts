@@ -1,5 +1,5 @@
 /** On real sockets, a call without an answer tells a slow download from a silent member. */
-// @module-tag ci
+// @module-tag full
 
 import { randomBytes } from "node:crypto";
 import { connect } from "@copse/client";
@@ -64,9 +64,7 @@ it("leaves a silent connection early, after a download and beside another", asyn
   expect(line.connections).toBe(2);
 });
 
-it("a download of 400 kB at 15 kB/s arrives over its first connection", {
-  tags: "full",
-}, async () => {
+it("a download of 400 kB at 15 kB/s arrives over its first connection", async () => {
   const { line, copse } = await behindRelay("a WebSocket", 120_000);
   await copse.create("/large", randomBytes(400_000));
   line.downloadBytesPerSecond = 15_000;
@@ -74,9 +72,7 @@ it("a download of 400 kB at 15 kB/s arrives over its first connection", {
   expect(line.connections).toBe(1);
 });
 
-it("a download that can't fit into the session fails, and later calls go on", {
-  tags: "full",
-}, async () => {
+it("a download that can't fit into the session fails, and later calls go on", async () => {
   const { line, copse } = await behindRelay();
   await copse.create("/large", randomBytes(400_000));
   line.downloadBytesPerSecond = 15_000;

@@ -28,7 +28,9 @@ async function silentUrl(): Promise<string> {
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-it("a lock outlasts 3 s without its port forward, if another cluster has the advertised address", async () => {
+it("a lock outlasts 3 s without its port forward, if another cluster has the advertised address", {
+  tags: "full",
+}, async () => {
   const other = await serve(temporaryFolder("other"), await freePort());
   const hub = await serve(temporaryFolder("own"), await freePort(), "--advertise", other.url);
   const forward = new Relay();

@@ -11,6 +11,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { freePort, killAll, serve } from "../../support/processes.ts";
 import { Relay } from "../../support/relay.ts";
+import { sampled } from "../../support/sizes.ts";
 
 // The hubs are `--insecure`, because they would take the names of these tests for a proxy.
 afterEach(killAll);
@@ -18,7 +19,7 @@ afterEach(killAll);
 it.each([
   ["own", {}],
   ["shared", { ports: { ...hostPorts } }],
-])("waits for a slow look-up, with its %s transport", async (name, options) => {
+])("waits for a slow look-up, with its %s transport", { tags: "full" }, async (name, options) => {
   const port = await freePort();
   let answer = { address: "", afterMs: 0 };
   const lookup = (_name: string, _options: object, done: (...found: unknown[]) => void) =>
@@ -79,10 +80,12 @@ describe("a reconnect whose look-up takes 300 ms", () => {
   const otherHub = async () =>
     (await serve(temporaryFolder("moved"), await freePort(), "--insecure")).port;
 
-  it.each([
-    ["refuses", {}],
-    ["allows", { allowClusterChange: true }],
-  ])(
+  it.each(
+    sampled([
+      ["refuses", {}],
+      ["allows", { allowClusterChange: true }],
+    ]),
+  )(
     "keeps its lock if another hub has the old address, and it %s a change",
     async (name, terms) => {
       const { held, relay, answer, reconnect } = await holder(name, terms);
@@ -93,7 +96,7 @@ describe("a reconnect whose look-up takes 300 ms", () => {
     },
   );
 
-  it("leaves a silent old address as soon as the answer is there", async () => {
+  it("leaves a silent old address as soon as the answer is there", { tags: "full" }, async () => {
     const { copse, relay, answer, reconnect } = await holder("silent");
     const silent = createServer((socket) => socket.on("error", () => {}).resume());
     await once(silent.listen(0, "127.0.0.1"), "listening");

@@ -3,7 +3,7 @@
  *
  * It runs alone: a hub that gets no CPU for a second is silent, and the client rightly leaves it.
  */
-// @module-tag ci
+// @module-tag full
 
 import { readFileSync } from "node:fs";
 import { connect } from "@copse/client";

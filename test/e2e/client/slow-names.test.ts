@@ -1,5 +1,5 @@
 /** Workers, members and the command connect although each look-up takes 5 s. */
-// @module-tag ci
+// @module-tag full
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

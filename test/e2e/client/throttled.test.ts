@@ -66,7 +66,7 @@ it("a kept ephemeral gets its new data", async () => {
   await self.close();
 });
 
-it("live values begin later, but none fails", async () => {
+it("live values begin later, but none fails", { tags: "full" }, async () => {
   await other.create("/value", "1");
   const stores = Array.from({ length: 120 }, (_, at) => busy.store(at === 0 ? "/value" : `/${at}`));
   const stops = stores.map((store) => store.subscribe(() => {}));

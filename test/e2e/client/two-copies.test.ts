@@ -8,6 +8,7 @@ import { startHub, temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
 import { bundleClient, previousCommit } from "../../support/older-build.ts";
 import { killAll, Process, root } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -54,7 +55,7 @@ describe.each([
     "process.emit = emit;",
   ];
 
-  it.each(libraries)(
+  it.each(sampled(libraries, 1))(
     "X10: end their sessions after the program's handlers: %s",
     async (library) => {
       const code = `const { emit } = process;

@@ -219,7 +219,7 @@ describe("errors", () => {
     expect(proxied.err).toContain("To bypass the proxy");
   });
 
-  it("of settings name the setting", async () => {
+  it("of settings name the setting", { tags: "full" }, async () => {
     for (const [flags, words] of [
       [["--listen", "0.0.0.0:0"], "--insecure"],
       [["--listen", "nonsense"], "HOST:PORT"],

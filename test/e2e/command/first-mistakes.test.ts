@@ -1,5 +1,5 @@
 /** The command's advice for the mistakes of a new user. */
-// @module-tag ci
+// @module-tag full
 
 import { once } from "node:events";
 import { statSync, writeFileSync } from "node:fs";

@@ -11,6 +11,7 @@ import { marked } from "marked";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { command, freePort, killAll, Process, serve, until } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -112,7 +113,9 @@ it("mentions nobody, has a limit, and prints no sealed value", async () => {
   expect(JSON.stringify(second)).not.toMatch(/Zmlyc3Q|c2Vjb25k/);
 });
 
-it("retries with a growing pause, obeys Retry-After, and never prints the URL", async () => {
+it("retries with a growing pause, obeys Retry-After, and never prints the URL", {
+  tags: "full",
+}, async () => {
   const { chat, started, count, lines } = await setUp();
   const notifier = await started();
   const answers: ChatAnswer[] = [[429, { "Retry-After": "2" }], [500], [302, { Location: "/" }]];
@@ -128,7 +131,9 @@ it("retries with a growing pause, obeys Retry-After, and never prints the URL", 
   expect(notifier.out + notifier.err).not.toContain("hunter2");
 });
 
-it("a standby goes on in order if the leader is killed while the chat hangs", async () => {
+it("a standby goes on in order if the leader is killed while the chat hangs", {
+  tags: "full",
+}, async () => {
   const { chat, start, started, count, lines } = await setUp();
   const leader = await started();
   start();
@@ -143,7 +148,7 @@ it("a standby goes on in order if the leader is killed while the chat hangs", as
   expect(await lines(3)).toEqual(["n: 0 → 1", "n: 1 → 2", "n: 2 → 3"]);
 });
 
-it("skips a message that is refused for good", async () => {
+it("skips a message that is refused for good", { tags: "full" }, async () => {
   const { chat, started, count, lines } = await setUp();
   const notifier = await started();
   chat.answer = ({ text }) => [text.includes("0 → 1") ? 400 : 200];
@@ -153,7 +158,7 @@ it("skips a message that is refused for good", async () => {
   await notifier.printed(/is skipped/);
 });
 
-it.each([400, 403, 404, 410])("a URL that gets %i loses no message", async (status) => {
+it.each(sampled([400, 403, 404, 410]))("a URL that gets %i loses no message", async (status) => {
   const { chat, webhook, started, count, lines } = await setUp();
   const file = join(temporaryFolder("webhook"), "url");
   writeFileSync(file, `${webhook}\n`);
@@ -170,7 +175,7 @@ it.each([400, 403, 404, 410])("a URL that gets %i loses no message", async (stat
   expect(await lines(2)).toEqual(["n: 0 → 1", "n: 1 → 2"]);
 });
 
-it("announces a gap in the history once", async () => {
+it("announces a gap in the history once", { tags: "full" }, async () => {
   const { started, count, lines } = await setUp('{"versions":2}');
   const notifier = await started();
   notifier.child.kill("SIGTERM");
@@ -183,7 +188,9 @@ it("announces a gap in the history once", async () => {
   expect(await lines(4)).toEqual([gap, "n: 2 → 3", "n: 3 → 4", "n: 4 → 5"]);
 });
 
-it("announces no gap if only the changes of other paths have left the history", async () => {
+it("announces no gap if only the changes of other paths have left the history", {
+  tags: "full",
+}, async () => {
   const { copse, started, count, lines } = await setUp('{"versions":2}');
   await copse.create("/config/other");
   await started([], undefined, "/config/flags");
@@ -194,7 +201,9 @@ it("announces no gap if only the changes of other paths have left the history", 
   expect(await lines(2)).toEqual(["n: 0 → 1", "n: 1 → 2"]);
 });
 
-it("posts one note for a refused message, also if the chat then throttles", async () => {
+it("posts one note for a refused message, also if the chat then throttles", {
+  tags: "full",
+}, async () => {
   const { chat, started, count, lines } = await setUp();
   await started();
   chat.answer = ({ text }) => [chat.asked.length === 3 ? 429 : text.includes("0 → 1") ? 400 : 200];
@@ -203,7 +212,7 @@ it("posts one note for a refused message, also if the chat then throttles", asyn
   expect(await lines(2)).toEqual([expect.stringContaining("has refused the message"), "n: 1 → 2"]);
 });
 
-it("posts a message whose URL has recovered just after refusing it", async () => {
+it("posts a message whose URL has recovered just after refusing it", { tags: "full" }, async () => {
   const { chat, started, count, lines } = await setUp();
   await started();
   chat.answer = () => [chat.asked.length === 1 ? 400 : 200];
@@ -212,7 +221,7 @@ it("posts a message whose URL has recovered just after refusing it", async () =>
   expect((await lines(3)).slice(1)).toEqual(["n: 0 → 1", "n: 1 → 2"]);
 });
 
-it("refuses a missing or bad URL, and a path without a history", async () => {
+it("refuses a missing or bad URL, and a path without a history", { tags: "full" }, async () => {
   const { copse, start } = await setUp();
   for (const env of [
     {},
@@ -270,7 +279,9 @@ it("posts no value that was private at its change, although the znode is public 
   expect((await lines(2))[0]).toBe("n: changed");
 });
 
-it("asks Discord for its current API and a confirmation, so eight changes arrive promptly", async () => {
+it("asks Discord for its current API and a confirmation, so eight changes arrive promptly", {
+  tags: "full",
+}, async () => {
   const { chat, webhook, started, count, lines } = await setUp();
   await started([], {
     COPSE_WEBHOOK: new URL("/api/webhooks/12/hunter2?thread_id=3", webhook).href,
@@ -284,7 +295,10 @@ it("asks Discord for its current API and a confirmation, so eight changes arrive
   );
 });
 
-it("posts a backlog of 20 to Slack at one message a second", { timeout: 90_000 }, async () => {
+it("posts a backlog of 20 to Slack at one message a second", {
+  tags: "full",
+  timeout: 90_000,
+}, async () => {
   const { chat, webhook, started, count, lines } = await setUp();
   await started([], { COPSE_WEBHOOK: new URL("/services/T1/B2/hunter2", webhook).href });
   for (let n = 1; n <= 20; n++) await count(n);
@@ -293,7 +307,7 @@ it("posts a backlog of 20 to Slack at one message a second", { timeout: 90_000 }
   expect(Math.min(...pauses)).toBeGreaterThan(990);
 });
 
-it("Mattermost and Discord show the stored text", async () => {
+it("Mattermost and Discord show the stored text", { tags: "full" }, async () => {
   const { copse, chat, started, lines } = await setUp();
   const values = ["^a\\.b$", "__main__", "a`b``c```", "<a|b> &amp; @here", "x[a](b) :smile: *c*"];
   await copse.create("/config/text", "0");

@@ -11,6 +11,7 @@ import { withEnoughTime } from "../../support/enough-time.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
 import { command, copse, killAll, Process } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 import { inTerminal } from "../../support/terminal.ts";
 
 let hub: Hub;
@@ -203,7 +204,7 @@ describe("at a member without a quorum", () => {
     for (const member of others) await member.process.kill9();
   });
 
-  it.each(reads)("%s fails, unless it accepts stale values", async (line) => {
+  it.each(sampled(reads))("%s fails, unless it accepts stale values", async (line) => {
     const refused = await withEnoughTime(
       (ms) => read(line, "--timeout", `${ms}`),
       /no answer yet|Is a hub running|The hub at/,

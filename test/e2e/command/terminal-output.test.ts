@@ -1,5 +1,5 @@
 /** A terminal gets output for people, while a pipe keeps the format that scripts read. */
-// @module-tag ci
+// @module-tag full
 
 import { setTimeout as pause } from "node:timers/promises";
 import { type Copse, connect } from "@copse/client";
@@ -95,7 +95,7 @@ it("locks tells the time of queueing from the time of holding", async () => {
   expect(await piped("locks")).toMatch(/ session +queued +holds since +data\n/);
 });
 
-it("a dead member has no zxid", { tags: "full" }, async () => {
+it("a dead member has no zxid", async () => {
   const ensemble = await EnsembleProcesses.start(3);
   const [alive, , dead] = ensemble.members;
   await dead!.process!.kill9();

@@ -184,7 +184,9 @@ describe("with unusual input", { tags: "ci" }, () => {
     expect(changesSince).toBe(changes![0]!.time);
   });
 
-  it("subscribers --wait ends without its hub, which recovers as the same cluster", async () => {
+  it("subscribers --wait ends without its hub, which recovers as the same cluster", {
+    tags: "full",
+  }, async () => {
     const data = temporaryFolder("unusual");
     const lost = await serve(data, await freePort());
     const admin = await connect(lost.url);

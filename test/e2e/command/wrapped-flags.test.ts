@@ -4,6 +4,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
 import { command, killAll, Process } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 
 let hub: Hub;
 beforeAll(async () => {
@@ -55,16 +56,21 @@ it.each([
   expect(await run(line)).toEqual({ code: 0, out: `${printed}\n`, err: "" });
 });
 
-it.each([
-  ["echo a -l", 2, "to pass -l to echo"],
-  ["echo a --help", 2, "to pass --help to echo"],
-  ["echo a -o out.txt", 2, "to pass -o to echo"],
-  ["echo a -ojson", 2, "to pass -o to echo"],
-  ["echo a -o json", 2, "to pass -o to echo"],
-  ["echo a -- b", 2, "to pass -- to echo"],
-  ["-o json echo a --why x", 2, "to pass --why to echo"],
-  ["echo a --auth=ann:secret", 2, "to pass --auth to echo"],
-])("lock /l %s names --", async (words, code, said) => {
+it.each(
+  sampled(
+    [
+      ["echo a -l", 2, "to pass -l to echo"],
+      ["echo a --help", 2, "to pass --help to echo"],
+      ["echo a -o out.txt", 2, "to pass -o to echo"],
+      ["echo a -ojson", 2, "to pass -o to echo"],
+      ["echo a -o json", 2, "to pass -o to echo"],
+      ["echo a -- b", 2, "to pass -- to echo"],
+      ["-o json echo a --why x", 2, "to pass --why to echo"],
+      ["echo a --auth=ann:secret", 2, "to pass --auth to echo"],
+    ],
+    7,
+  ),
+)("lock /l %s names --", async (words, code, said) => {
   const ran = await run(`lock /l ${words}`);
   expect([ran.code, ran.err]).toEqual([code, expect.stringContaining(said)]);
   expect(ran.err).toContain("-- before echo");

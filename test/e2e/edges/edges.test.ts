@@ -122,7 +122,7 @@ describe("an edge", () => {
     await direct.close();
   });
 
-  it("moves from a member without a quorum to one with it", async () => {
+  it("moves from a member without a quorum to one with it", { tags: "full" }, async () => {
     const ensemble = await EnsembleProcesses.start(3, { flags: oneProcess });
     const [first, second] = ensemble.members.map(({ id }) => ensemble.peerAddress(id));
     const orphan = await startEdge([first!]);
@@ -248,7 +248,7 @@ describe("an edge", () => {
     await until(async () => Object.keys(await shown(ensemble.urls[0]!)).length === 2);
   });
 
-  it("[O23] receives clients that knew only another one", async () => {
+  it("[O23] receives clients that knew only another one", { tags: "full" }, async () => {
     const { first, second, outer } = await withEdges(
       "--advertise",
       `ws://127.0.0.1:${await freePort()}`,
@@ -376,7 +376,10 @@ it("an edge exits when all its feeders have another cluster, and not before", as
   expect(await withSpare.process.exited).toBe(1);
 });
 
-it("an edge outwaits a silent feeder only if most feeders have another cluster", async () => {
+it("an edge outwaits a silent feeder only if most feeders have another cluster", {
+  tags: "full",
+  timeout: 90_000,
+}, async () => {
   const address = async () => `127.0.0.1:${await freePort()}`;
   const [peer, spare, gone] = [await address(), await address(), await address()];
   const newHub = async (at: string) =>
@@ -391,4 +394,4 @@ it("an edge outwaits a silent feeder only if most feeders have another cluster",
   expect(await most.process.exited).toBe(1);
   expect(most.process.err).toContain("start this edge again");
   expect((await fetch(`http://127.0.0.1:${half.port}/readyz`)).status).toBe(503);
-}, 90_000);
+});

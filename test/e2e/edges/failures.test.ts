@@ -31,7 +31,9 @@ it("[I10] status notes a killed edge until it returns, but no stopped edge", asy
   await until(async () => (await metric(feeder.port, "copse_vanished_servers")) === 0);
 });
 
-it("with all members dead, a read-only client reads from an edge that it has learned", async () => {
+it("with all members dead, a read-only client reads from an edge that it has learned", {
+  tags: "full",
+}, async () => {
   const { hub, edges, feeder } = await withEdges("last");
   await copse(feeder.url, "create", "/a", "kept");
   const page = await connect(feeder.url, { readOnly: true });

@@ -1,5 +1,5 @@
 /** The edges that a member starts can't take it down. */
-// @module-tag ci
+// @module-tag full
 
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
@@ -28,14 +28,14 @@ it("a member survives an edge that dies during a scrape", async () => {
   await hub.process.printed(/it is started again.*an edge is serving/s);
 });
 
-it("an edge stops in order with its member", { tags: "ci" }, async () => {
+it("an edge stops in order with its member", async () => {
   const hub = await serve(temporaryFolder("edges"), await freePort(), "--edges", "1");
   hub.process.child.kill("SIGTERM");
   expect(await hub.process.exited).toBe(0);
   expect(hub.process.err).not.toContain("fatal error");
 });
 
-it("an edge stops in order after a second SIGTERM", { tags: "ci" }, async () => {
+it("an edge stops in order after a second SIGTERM", async () => {
   const twice = `import cluster from "node:cluster";
     if (cluster.isWorker)
       process.once("SIGTERM", () => process.nextTick(() => process.kill(process.pid)));`;
@@ -46,7 +46,7 @@ it("an edge stops in order after a second SIGTERM", { tags: "ci" }, async () => 
   expect(hub.process.err).toMatch(/"member":"edge-m1-1".*"msg":"stopped"/);
 });
 
-it("the metrics include an edge, also while it is late", { tags: "ci" }, async () => {
+it("the metrics include an edge, also while it is late", async () => {
   const [port, admin] = [await freePort(), `127.0.0.1:${await freePort()}`];
   const hub = await serve(temporaryFolder("edge"), port, "--edges", "1", "--admin-listen", admin);
   const scrape = async (): Promise<string> => (await fetch(`http://${admin}/metrics`)).text();

@@ -1,5 +1,5 @@
 /** A stop paces its clients for a few seconds only, so the scene needs the CPU for itself. */
-// @module-tag ci
+// @module-tag full
 
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";

@@ -79,7 +79,7 @@ describe("three members", () => {
     await client.close();
   });
 
-  it("let the command remove one while another is coming back", async () => {
+  it("let the command remove one while another is coming back", { tags: "full" }, async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const leader = await ensemble.leader();
     const [away, removed] = ensemble.members.filter((member) => member !== leader);

@@ -1,5 +1,5 @@
 /** Newer releases of etcd let only root compact. A proxy stands in for them. */
-// @module-tag ci
+// @module-tag full
 
 import { once } from "node:events";
 import { connect as connectHttp2, createServer, type ServerHttp2Stream } from "node:http2";

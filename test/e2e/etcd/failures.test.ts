@@ -18,7 +18,9 @@ afterEach(killAll);
 const started = async () => EnsembleProcesses.start(3, { etcd: await EtcdProcesses.start(1) });
 
 describe.runIf(hasEtcd("members on etcd"))("on etcd", () => {
-  it("a write after idle time has the present time, although the coordinator is silent", async () => {
+  it("a write after idle time has the present time, although the coordinator is silent", {
+    tags: "full",
+  }, async () => {
     const hub = await started();
     const client = await connect((await hub.follower()).url);
     const { process: coordinator } = await hub.leader();
@@ -32,7 +34,10 @@ describe.runIf(hasEtcd("members on etcd"))("on etcd", () => {
     await client.close();
   });
 
-  it("[I10] status names a killed member and a missing etcd, but no stopped member", async () => {
+  it("[I10] status names a killed member and a missing etcd, but no stopped member", {
+    tags: "full",
+    timeout: 120_000,
+  }, async () => {
     const hub = await started();
     const staying = await hub.leader();
     const [stopped, killed] = hub.members.filter((one) => one !== staying);
@@ -52,7 +57,7 @@ describe.runIf(hasEtcd("members on etcd"))("on etcd", () => {
     await hub.etcd!.members[0]!.process.kill9();
     await until(async () => (await status()).out.includes(`Member ${staying.id} can't use etcd`));
     expect((await status()).out).not.toContain("Check its load");
-  }, 120_000);
+  });
 
   it("a folder of init starts, and its scheduled backups can be restored", async () => {
     const [etcd, folder] = [await EtcdProcesses.start(1), temporaryFolder("init")];

@@ -78,7 +78,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     },
   );
 
-  it("does not return to etcd while it is still leaving it", async () => {
+  it("does not return to etcd while it is still leaving it", { tags: "full" }, async () => {
     const { endpoints } = await EtcdProcesses.start(1);
     const etcd = await etcdEngine({
       access: { endpoints: [endpoints], tls: null, user: null },

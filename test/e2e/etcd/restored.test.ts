@@ -9,6 +9,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { command, freePort, killAll, Process, until } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 import { copseOffline, tokenFrom } from "../../support/written-hub.ts";
 
 afterEach(killAll);
@@ -77,7 +78,7 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     expect(await Promise.all(answers)).toEqual(["new", 401]);
   });
 
-  it.each(["beside its settings", "in the state folder"])(
+  it.each(sampled(["beside its settings", "in the state folder"]))(
     "with had-data %s refuses an older log, until recover accepts the loss",
     async (where) => {
       const { etcd, config, place, serve, refusal, fencingToken } = await newHub();
@@ -110,7 +111,9 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     },
   );
 
-  it("makes startHub reject an older log, but not an etcd that is down", async () => {
+  it("makes startHub reject an older log, but not an etcd that is down", {
+    tags: "full",
+  }, async () => {
     const { etcd, config, place } = await newHub();
     const settings = JSON.parse(readFileSync(config, "utf8"));
     writeFileSync(config, JSON.stringify({ ...settings, order: place[1], cluster: "shop" }));
@@ -153,7 +156,7 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     await member.printed(/this member leads now/);
   });
 
-  it("without a writable folder starts again, and has no fault", async () => {
+  it("without a writable folder starts again, and has no fault", { tags: "full" }, async () => {
     const { top, config, serve } = await newHub();
     // Not even root can create a folder below a file.
     vi.stubEnv("XDG_STATE_HOME", join(config, "state"));
@@ -167,7 +170,9 @@ describe.runIf(hasEtcd("members on etcd"))("[O27] a member on etcd", () => {
     expect(existsSync(join(top, "had-data"))).toBe(false);
   });
 
-  it("with had-data moves to etcd and back, and starts again on each engine", async () => {
+  it("with had-data moves to etcd and back, and starts again on each engine", {
+    tags: "full",
+  }, async () => {
     const { etcd, config, serve } = await newHub();
     const both = ["--order", `raft,etcd://${etcd.endpoints}`];
     let member = await serve(...both);

@@ -161,7 +161,9 @@ describe.runIf(hasDatabase)("the example", () => {
     await expectBothComplete();
   });
 
-  it("X13: finishes its request and its job at a reload by pm2, and exits by itself", async () => {
+  it("X13: finishes its request and its job at a reload by pm2, and exits by itself", {
+    tags: "full",
+  }, async () => {
     const home = temporaryFolder("pm2");
     // Without these variables, pm2 calls its makers' servers.
     const offline = {
@@ -190,7 +192,9 @@ describe.runIf(hasDatabase)("the example", () => {
     expect(log("logs/orders-error.log")).toBe("");
   });
 
-  it("answers 409 for a busy order, and 503 for a free order while the hub is down", async () => {
+  it("answers 409 for a busy order, and 503 for a free order while the hub is down", {
+    tags: "full",
+  }, async () => {
     await startApp();
     await lock(copse, "/locks/order/a");
     expect(await pay("a")).toBe(409);

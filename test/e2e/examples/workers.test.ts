@@ -46,7 +46,7 @@ function expectOneAtATime(turns: readonly Turn[], total: number): void {
 }
 
 describe("three workers under one lock", () => {
-  it("take 50 turns each, never two at once", { timeout: 180_000 }, async () => {
+  it("take 50 turns each, never two at once", { tags: "full", timeout: 180_000 }, async () => {
     const folder = temporaryFolder("workers");
     const hub = await serve(join(folder, "data"), await freePort());
     const file = join(folder, "counter.json");

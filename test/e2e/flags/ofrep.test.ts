@@ -76,7 +76,9 @@ const flagSets = fc.dictionary(fc.stringMatching(/^[a-zé][a-z/-]{0,6}$/), flag,
 });
 const contexts = fc.record({ targetingKey: ids, plan: ids }, { requiredKeys: [] });
 
-it("OFREP, the providers and flagValue agree for random flags and contexts", async () => {
+it("OFREP, the providers and flagValue agree for random flags and contexts", {
+  tags: "full",
+}, async () => {
   const { copse, baseUrl } = await hubWith({});
   let count = 0;
   const agrees = async (given: object, context: EvaluationContext): Promise<void> => {

@@ -24,6 +24,7 @@ import {
   until,
 } from "../../support/processes.ts";
 import type { Message } from "../../support/raw-client.ts";
+import { sampled } from "../../support/sizes.ts";
 
 const clients: Copse[] = [];
 
@@ -215,16 +216,18 @@ describe("the command", () => {
     expect(lines.map(({ op }) => op)).toEqual(["rollout", "multi"]);
   });
 
-  it.each([
-    ["an exception", "/thrown", 'setTimeout(() => { throw new TypeError("no pool"); });', 1],
-    ["a rejection", "/rejected", 'Promise.reject(new TypeError("no pool"));', 1],
-    [
-      "a rejection that the worker handles",
-      "/handled",
-      'process.on("unhandledRejection", () => {}); setTimeout(() => Promise.reject(new TypeError("no pool")));',
-      null,
-    ],
-  ])(
+  it.each(
+    sampled([
+      ["an exception", "/thrown", 'setTimeout(() => { throw new TypeError("no pool"); });', 1],
+      ["a rejection", "/rejected", 'Promise.reject(new TypeError("no pool"));', 1],
+      [
+        "a rejection that the worker handles",
+        "/handled",
+        'process.on("unhandledRejection", () => {}); setTimeout(() => Promise.reject(new TypeError("no pool")));',
+        null,
+      ],
+    ]),
+  )(
     "[Y17] [Y21] withdraws a value that causes %s, which reaches one of three workers",
     async (_, path, effect, exit) => {
       const all = await workers(path, 3, effect);
@@ -250,7 +253,9 @@ describe("the command", () => {
     },
   );
 
-  it("[Y21] ends with 130 after Ctrl-C, 7 after copse withdraw, and 4 after a direct write", async () => {
+  it("[Y21] ends with 130 after Ctrl-C, 7 after copse withdraw, and 4 after a direct write", {
+    tags: "full",
+  }, async () => {
     await copse(hub.url, "create", "/title", "old");
     expect(await copse(hub.url, "set", "/title", "new", "--rollout")).toMatchObject({
       code: 7,
@@ -330,7 +335,7 @@ describe("the command", () => {
   });
 });
 
-it("a step counts the subscribers that can't take part", async () => {
+it("a step counts the subscribers that can't take part", { tags: "full" }, async () => {
   const hub = await serve(temporaryFolder("outside"), await freePort());
   await copse(hub.url, "create", "/shop", "1");
   await page(hub.url, "/shop");

@@ -1,5 +1,5 @@
 /** Locks and readers survive a failed member behind each proxy that we ship a file for. */
-// @module-tag ci
+// @module-tag full
 
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
@@ -65,9 +65,7 @@ describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
     },
   );
 
-  it("visitors get the value while all members are busy, and without a quorum", {
-    tags: "full",
-  }, async () => {
+  it("visitors get the value while all members are busy, and without a quorum", async () => {
     const site = await startProxiedSite(proxy);
     const visit = async () => new Set(await Promise.all([1, 2, 3, 4, 5, 6].map(site.get)));
     const visits = [];

@@ -64,7 +64,9 @@ async function carriesReaders(kind: "nginx" | "varnish", keptMs: number): Promis
   expect(late.get()).toBe(large);
 }
 
-it("nginx merges the requests of readers, and serves a visitor while the hub is down", async () => {
+it("nginx merges the requests of readers, and serves a visitor while the hub is down", {
+  tags: "full",
+}, async () => {
   mayUse("nginx", ["nginx", "nginx"]);
   await carriesReaders("nginx", 4_000);
 });

@@ -70,7 +70,7 @@ async function outerAddress(): Promise<string> {
 
 const ownHub = "This hub has that key.\n";
 
-it.each(["ls", "status"])("%s doesn't try a removed member", async (name) => {
+it.each(["ls", "status"])("%s doesn't try a removed member", { tags: "full" }, async (name) => {
   const { top, configs } = await stoppedHub();
   const address = await outerAddress();
   edit(configs[2]!, { advertise: `ws://${address}` });
@@ -162,7 +162,9 @@ it("a command goes on with the other members if another hub has its member's por
   expect((await copseOffline("status", ...configs[0]!)).out).toContain("another member");
 });
 
-it("unchanged copies of all members' folders don't hide the members", async () => {
+it("unchanged copies of all members' folders don't hide the members", {
+  tags: "full",
+}, async () => {
   const { members, configs } = await startInitHub();
   await members[0]!.kill9();
   // A running member renames its temporary files.
@@ -206,7 +208,9 @@ it.each([
   await run.kill9();
 });
 
-it("a read from the last running member doesn't wait for the others", async () => {
+it("a read from the last running member doesn't wait for the others", {
+  tags: "full",
+}, async () => {
   const { members, configs } = await startInitHub();
   expect((await copseOffline("create", "/kept", ...configs[0]!)).code).toBe(0);
   const ready = `${JSON.parse(readFileSync(configs[0]![1]!, "utf8")).listen}/v1?ready`;

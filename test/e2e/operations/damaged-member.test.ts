@@ -337,7 +337,9 @@ describe("an older copy and a lagging member", () => {
     expect(await refusal(words)).toContain(`according to member ${intact.id}`);
   });
 
-  it("that have gone on without it are reported, and nothing is to be discarded", async () => {
+  it("that have gone on without it are reported, and nothing is to be discarded", {
+    tags: "full",
+  }, async () => {
     const { ensemble, intact, copied, lagging, putBack } = await damagedEnsemble();
     for (const { process } of [intact, copied]) await process.kill9();
     putBack();

@@ -34,7 +34,9 @@ it("of two of three members makes the leader not ready, because it can't commit"
   await copse.close();
 });
 
-it("makes a leader hand over and say why, and the others know of it", async () => {
+it("makes a leader hand over and say why, and the others know of it", {
+  tags: "full",
+}, async () => {
   if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
   const ensemble = await EnsembleProcesses.start(3);
   const hung = await ensemble.leader();
@@ -55,7 +57,7 @@ it("makes a leader hand over and say why, and the others know of it", async () =
   await Promise.all([copse.close(), back.close()]);
 });
 
-it("makes a member not ready, and does not prevent its stop", async () => {
+it("makes a member not ready, and does not prevent its stop", { tags: "full" }, async () => {
   if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
   const port = await freePort();
   const hub = await serve(temporaryFolder("hung"), port, "--transport", "ws", ...oneProcess);

@@ -12,7 +12,9 @@ import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
 
-it("with --config, each command tries the folder's other members, but not with --url", async () => {
+it("with --config, each command tries the folder's other members, but not with --url", {
+  tags: "full",
+}, async () => {
   const { members, urls, configs } = await startInitHub();
   const run = (...words: string[]) => copseOffline(...words, ...configs[0]!);
   const ready = `${urls[0]!.replace("ws", "http")}/v1?ready`;
@@ -59,7 +61,9 @@ it("a folder leads to an address on loopback only while its member runs on this 
   expect(await runningMemberUrls(own!)).toEqual([]);
 });
 
-it("status also asks a member on loopback that keeps its data elsewhere", async () => {
+it("status also asks a member on loopback that keeps its data elsewhere", {
+  tags: "full",
+}, async () => {
   const top = join(temporaryFolder("elsewhere"), "hub");
   const port = await freePort();
   const listed = [2, 3, 4].map((host) => `127.0.0.${host}:${port}`).join();

@@ -18,7 +18,7 @@ const readiness = async (port: number): Promise<readonly [status: number, text: 
 };
 
 describe("running members", () => {
-  it("are not ready without a quorum, also as observers", async () => {
+  it("are not ready without a quorum, also as observers", { tags: "full" }, async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const leader = await ensemble.leader();
     const [voter, observer] = ensemble.members.filter((member) => member !== leader);
@@ -157,7 +157,7 @@ describe("running members", () => {
     await client.close();
   });
 
-  it("are measured by the command, which leaves no data behind", async () => {
+  it("are measured by the command, which leaves no data behind", { tags: "full" }, async () => {
     const ensemble = await EnsembleProcesses.start(1);
     const { code, out } = await copse(ensemble.urls[0]!, "-o", "json", "perf", "--seconds", "1");
     const measured = JSON.parse(out) as { perSecond: number; p99Ms: number }[];

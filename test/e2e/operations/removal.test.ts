@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { copse, killAll, until } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
+import { sampled } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -16,7 +17,7 @@ const readiness = async (port: number): Promise<string> => {
 describe("a member that was removed", () => {
   // The others don't connect to the one with the lowest id, and it connects to none while it has a
   // link.
-  it.each(["1", "3"])("knows it, also after a restart: member %s", async (id) => {
+  it.each(sampled(["1", "3"], 1))("knows it, also after a restart: member %s", async (id) => {
     const ensemble = await EnsembleProcesses.start(3);
     const removed = ensemble.members[Number(id) - 1]!;
     const others = ensemble.members

@@ -1,5 +1,5 @@
 /** Real members, of which member 1 is far from the others. */
-// @module-tag ci
+// @module-tag full
 
 import { once } from "node:events";
 import { type AddressInfo, createServer, connect as dial, type Socket } from "node:net";

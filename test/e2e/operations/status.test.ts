@@ -158,7 +158,7 @@ describe("a deleted data directory", () => {
 
 for (const at of [0, 2])
   it(`names the wrong peer secret of member ${at + 1}, and its second hub`, {
-    tags: at === 2 ? "ci" : "full",
+    tags: "full",
   }, async () => {
     const secret = (letter: string): string[] => {
       const file = join(temporaryFolder("secret"), "secret");
@@ -367,7 +367,9 @@ it("notes hand-overs and planned restarts, but fails for leaders that keep freez
   await expectStatus(url, 1, /^warning: The leader has changed/m);
 });
 
-it("asks the folder's other members if its own is down, unless a URL is given", async () => {
+it("asks the folder's other members if its own is down, unless a URL is given", {
+  tags: "full",
+}, async () => {
   const top = join(temporaryFolder("status"), "hub");
   await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", "a,b,c");
   const address = async () => `127.0.0.1:${await freePort()}`;
@@ -393,7 +395,7 @@ it("asks the folder's other members if its own is down, unless a URL is given", 
   ]);
 });
 
-it("needs no other member's settings while its own member answers", async () => {
+it("needs no other member's settings while its own member answers", { tags: "full" }, async () => {
   const top = join(temporaryFolder("status"), "hub");
   await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", "a,b,c");
   const hub = await serve(temporaryFolder("status"), await freePort());

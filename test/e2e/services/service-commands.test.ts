@@ -106,7 +106,9 @@ it.each(["app.conf", '"$COPSE_NEW_FILE"'])(
   },
 );
 
-it("D12: follow repeats a failed check, and a failed reload even after its restart", async () => {
+it("D12: follow repeats a failed check, and a failed reload even after its restart", {
+  tags: "full",
+}, async () => {
   await admin.create("/config/late", "value");
   const commands = ["--check", "test -e checked", "--reload", "test -e reloaded"];
   const follow = () =>
@@ -220,6 +222,7 @@ it("D12: a list has only hosts and ports, and becomes empty only by draining", a
 });
 
 it("Python servers restart behind nginx without a failed request, and Prometheus finds them", {
+  tags: "full",
   timeout: 180_000,
 }, async () => {
   if (
@@ -322,7 +325,7 @@ it("Python servers restart behind nginx without a failed request, and Prometheus
     );
 });
 
-it("two follows set up a new nginx, whose check needs both files", async () => {
+it("two follows set up a new nginx, whose check needs both files", { tags: "full" }, async () => {
   mayUse("nginx's check", ["nginx", "nginx"]);
   const names = ["cart", "search"];
   const upstreams = names.map((name) => `upstream ${name} { include ${top}/${name}.servers; }`);

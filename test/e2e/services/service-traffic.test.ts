@@ -2,7 +2,7 @@
  * The table of the guide's page on services: real instances, callers and HTTP, on a hub from
  * `copse init`. CI has sessions of 4 s, and `test:full` has the defaults.
  */
-// @module-tag ci
+// @module-tag full
 
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 /** Under `copse dev -- node --watch`, a worker that never cleans up runs soon after each save. */
-// @module-tag ci
+// @module-tag full
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

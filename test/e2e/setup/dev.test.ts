@@ -129,7 +129,7 @@ it("is the hub of the commands in its project, unless they name another", async 
   await get().printed(/\{"n":2\}/);
 });
 
-it("is not the hub of a copy of its project, but follows a move", async () => {
+it("is not the hub of a copy of its project, but follows a move", { tags: "full" }, async () => {
   const valueIn = async (cwd: string): Promise<string> => {
     const env = { ...process.env, COPSE_URL: undefined };
     const get = new Process(process.execPath, [command, "get", "/config/shop"], { cwd, env });
@@ -149,7 +149,9 @@ it("is not the hub of a copy of its project, but follows a move", async () => {
   expect(await valueIn(join(others, "moved"))).toBe('{"n":2}');
 });
 
-it("ends the session of a dead process soon, but not that of a paused one", async () => {
+it("ends the session of a dead process soon, but not that of a paused one", {
+  tags: "full",
+}, async () => {
   save("shop.yaml", "n: 1");
   const [, url] = await dev([]).printed(/serves (\S+),/);
   const hold = async (path: string): Promise<Process> => {

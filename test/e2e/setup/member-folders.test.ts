@@ -118,7 +118,9 @@ it("key rotate and retire reach all members' folders, and token list tells the r
   ).toEqual([]);
 });
 
-it("key rotate and retire name neither a removed member nor the folder that was replaced", async () => {
+it("key rotate and retire name neither a removed member nor the folder that was replaced", {
+  tags: "full",
+}, async () => {
   const folder = join(second, "..");
   expect((await onFolder("member", "remove", "2")).code).toBe(0);
   const { out } = await onFolder("key", "rotate");
@@ -288,7 +290,7 @@ it("member add copies the key of a second issuer, and forgets the folder of a co
   expect(textOf(folder, "10.0.0.3/app-key")).toBe(textOf(folder, "app-key"));
 });
 
-it("the guide's member add brings a member back after a restore", async () => {
+it("the guide's member add brings a member back after a restore", { tags: "full" }, async () => {
   const folder = join(temporaryFolder("restored"), "hub");
   const [own, backup] = [join(folder, "copse.json"), join(folder, "manual.snap")];
   const onOwn = async (...args: string[]): Promise<string> => {

@@ -33,6 +33,7 @@ function folderWith(yaml: string): string {
 const isRunning = (pid: number): boolean => processesBelow(0).some((one) => one.pid === pid);
 
 it("starts twenty hubs in parallel, which leave nothing after close or kill -9", {
+  tags: "full",
   timeout: 120_000,
 }, async () => {
   const { app, temporary } = startApp(`

@@ -1,5 +1,5 @@
 /** Members with a large tree, which may fill more than half of the heap. */
-// @module-tag ci
+// @module-tag full
 
 import { connect } from "@copse/client";
 import { lock, withLock } from "@copse/recipes/lock";

@@ -1,5 +1,5 @@
 /** `bindToProcess` behind TLS and proxies: it reaches the hub as its client does, or it warns. */
-// @module-tag ci
+// @module-tag full
 
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -75,7 +75,7 @@ describe.concurrent("X9: the client", () => {
   });
 });
 
-it("X8: a blocked worker keeps its lock with --use-system-ca", { tags: "full" }, async () => {
+it("X8: a blocked worker keeps its lock with --use-system-ca", async () => {
   const urls = `wss://localhost:${(await startHub(...tls)).port}`;
   const how = { env: { SSL_CERT_FILE: ca }, node: [process.execPath, "--use-system-ca"] };
   const worker = await startHolder({ urls, sessionTimeoutMs: 6_000 }, how);
@@ -83,16 +83,14 @@ it("X8: a blocked worker keeps its lock with --use-system-ca", { tags: "full" },
   expect(worker.err).not.toMatch(warning);
 });
 
-it("X9: the client warns after tls.setDefaultCACertificates", { tags: "full" }, async () => {
+it("X9: the client warns after tls.setDefaultCACertificates", async () => {
   const urls = `wss://localhost:${(await startHub(...tls)).port}`;
   const preload = preloading(`require("tls").setDefaultCACertificates([${literalOf(ca)}])`);
   await (await startHolder({ urls }, { node: [process.execPath, ...preload] })).printed(warning);
 });
 
 for (const way of ["only through HTTPS_PROXY", "only beside HTTPS_PROXY"])
-  it(`X8, X10: a block keeps a lock and a kill frees it, with a hub ${way}`, {
-    tags: "full",
-  }, async () => {
+  it(`X8, X10: a block keeps a lock and a kill frees it, with a hub ${way}`, async () => {
     const isProxied = way.includes("through");
     const port = await freePort();
     const urls = `wss://localhost:${isProxied ? await freePort() : port}`;

@@ -36,6 +36,8 @@ beforeAll(async () => {
   writeFileSync(config, JSON.stringify({ silenceMs: 2_000 }));
   hub = await serve(temporaryFolder("bound"), await freePort(), "--config", config);
   other = await connect(hub.url);
+  // Only the tests of `test:full` use the other hubs.
+  if (!isFull) return;
   initHub = await startInitHub();
   if (!isEtcdThere) return;
   vi.stubEnv("COPSE_ORDER", "etcd");
@@ -109,21 +111,25 @@ describe.concurrent("X8: a batch that outlasts blockedMsMax", () => {
     expect((await Promise.all(runs)).filter(Boolean).join("\n")).toBe("");
   }
 
-  it("keeps a held lock, and frees a released lock", () => runSideBySide(sample));
+  it("keeps a held lock, and frees a released lock", { tags: "full" }, () => runSideBySide(sample));
 
   it.each([
     ["a delete of its own ephemeral", "leave", "lost"],
     ["an acquire that it has given up", "want 100", "lost"],
     ["an acquire that it still wants", "want 600000", "held"],
-  ])("after a reset, with %s (%s), its session is %s", async (_name, call, outcome) => {
-    const options = { sessionTimeoutMs, binding: { blockedMsMax: 7_000 } };
-    const worker = await holderBehindRelay(hub.port, options);
-    await worker.begin(`enter, steps 1 0 0, mark, block 2000, ${call}, steps 5 5500 0`);
-    await worker.printed(/marked/);
-    worker.reset();
-    expect(await worker.outcome()).toBe(outcome);
-    await worker.kill9();
-  });
+  ])(
+    "after a reset, with %s (%s), its session is %s",
+    { tags: "full" },
+    async (_name, call, outcome) => {
+      const options = { sessionTimeoutMs, binding: { blockedMsMax: 7_000 } };
+      const worker = await holderBehindRelay(hub.port, options);
+      await worker.begin(`enter, steps 1 0 0, mark, block 2000, ${call}, steps 5 5500 0`);
+      await worker.printed(/marked/);
+      worker.reset();
+      expect(await worker.outcome()).toBe(outcome);
+      await worker.kill9();
+    },
+  );
 
   // Forty workers at once would starve each other on two cores.
   const inTurn = { concurrent: false };
@@ -148,7 +154,7 @@ describe.concurrent("X8: a batch that outlasts blockedMsMax", () => {
 });
 
 describe.concurrent("X8: it works", () => {
-  it("in a minified bundle, over TLS", async () => {
+  it("in a minified bundle, over TLS", { tags: "full" }, async () => {
     const program = join(temporaryFolder("bundle"), "worker.cjs");
     const terms = { bundle: true, minify: true, keepNames: true, target: "es2016" };
     await build({ entryPoints: [workerSource], outfile: program, platform: "node", ...terms });
@@ -177,11 +183,13 @@ describe.concurrent("X8: it works", () => {
     expect(await worker.outcome()).toBe("held");
   }
 
-  it("with a token, while one of three members from copse init is killed", async () => {
+  it("with a token, while one of three members from copse init is killed", {
+    tags: "full",
+  }, async () => {
     await survives(initHub.members[0]!, initHub.options);
   });
 
-  it.runIf(isEtcdThere)("on etcd, while its member is killed", async () => {
+  it.runIf(isEtcdThere)("on etcd, while its member is killed", { tags: "full" }, async () => {
     const { members } = onEtcd;
     await survives(members[0]!.process, { urls: members[0]!.url });
   });
@@ -200,7 +208,9 @@ describe.concurrent("a blocked holder", () => {
     expect(await (await holder()).does(`chunks ${blockMs}, write`)).toBe("held");
   });
 
-  it("X8: loses its lock after blockedMsMax, and is served in its next session", async () => {
+  it("X8: loses its lock after blockedMsMax, and is served in its next session", {
+    tags: "full",
+  }, async () => {
     const worker = await holder({ binding: { blockedMsMax: timeoutMs } });
     expect(await worker.does("block 60000")).toBe("lost");
     await worker.printed(/session is lost: blockedMsMax is/);
@@ -262,7 +272,9 @@ describe.concurrent("a blocked holder", () => {
     await worker.printed(/the thread of bindToProcess has failed/);
   });
 
-  it("is told of the remedy once if it has no thread, but not after a freeze", async () => {
+  it("is told of the remedy once if it has no thread, but not after a freeze", {
+    tags: "full",
+  }, async () => {
     const worker = await holder({ binding: null, pingThread: false });
     expect(await worker.does("block 60000")).toBe("lost");
     await worker.does("lock");
@@ -315,6 +327,7 @@ describe.concurrent.each([
 
 it.runIf(mayHangDisks).concurrent(
   "X8: a block costs no lock while both followers' disks stall, bound or not",
+  { tags: "full" },
   async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const leader = await ensemble.leader();

@@ -239,7 +239,9 @@ describe("after", () => {
     expect(run.err).toMatch(/Error: part.*after has failed: Error: pool/s);
   });
 
-  it("X13: runs in an outage, after the parts that obey their signal, and despite a hung part", async () => {
+  it("X13: runs in an outage, after the parts that obey their signal, and despite a hung part", {
+    tags: "full",
+  }, async () => {
     const hub = await ownHub();
     const run = startWith(
       `const obeying = { close: () => once(copse.sessionSignal, "abort").then(() => pause(20)).then(() => console.log("rolled back")) };
@@ -265,7 +267,7 @@ describe("after", () => {
       `(await import("fastify")).default().get("/", (_, reply) => void answer(_, reply.raw));
        await app.listen({ port, host: "127.0.0.1" })`,
     ],
-  ])("X13: waits for the request of %s in an outage", async (_, listening) => {
+  ])("X13: waits for the request of %s in an outage", { tags: "full" }, async (_, listening) => {
     const [hub, port] = [await ownHub(), await freePort()];
     const run = startWith(
       `import { createServer } from "node:http";
@@ -547,7 +549,9 @@ it("X13: the channel to a parent such as pm2 doesn't keep the process alive", as
   expect(await run.exited).toBe(0);
 });
 
-it("X13: a job finishes if the client's member falls silent during the stop", async () => {
+it("X13: a job finishes if the client's member falls silent during the stop", {
+  tags: "full",
+}, async () => {
   const ensemble = await EnsembleProcesses.start(3);
   const run = startWith(
     `${midJob("/moved")}

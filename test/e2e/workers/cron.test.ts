@@ -11,6 +11,7 @@ import { createTask, type ScheduledTask } from "node-cron";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../../support/hub.ts";
 import { killAll, Process, root } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 
 let hub: Hub;
 let clients: Copse[];
@@ -114,11 +115,15 @@ describe("a cron job", () => {
   it.each([
     ["run", "2026-05-04T03:00:00.000Z"],
     ["skip", "2026-05-05T03:00:00.000Z"],
-  ] as const)("that had no worker runs late once, or is skipped: %s", async (missed, at) => {
-    await writeLast("2026-05-01T03:00:00.000Z");
-    const run = await firstRun("2026-05-05T02:59:55Z", "0 3 * * *", { missed });
-    expect([run.at, run.since]).toEqual([new Date(at), new Date("2026-05-01T03:00:00Z")]);
-  });
+  ] as const)(
+    "that had no worker runs late once, or is skipped: %s",
+    { tags: "full" },
+    async (missed, at) => {
+      await writeLast("2026-05-01T03:00:00.000Z");
+      const run = await firstRun("2026-05-05T02:59:55Z", "0 3 * * *", { missed });
+      expect([run.at, run.since]).toEqual([new Date(at), new Date("2026-05-01T03:00:00Z")]);
+    },
+  );
 
   describe("whose timetable changes", () => {
     const threeOClock = async (job?: (run: Run) => unknown): ReturnType<typeof begun> => {
@@ -264,10 +269,12 @@ function startWorker(offset: number, missed: string): Process {
   return new Process(process.execPath, args, { cwd: `${root}/test` });
 }
 
-it.each([
-  ["run", "2026-01-01T00:00:00.000Z"],
-  ["skip", "2026-01-01T00:00:30.000Z"],
-])("a job of a worker that was killed with -9 runs late or is skipped: %s", async (missed, at) => {
+it.each(
+  sampled([
+    ["run", "2026-01-01T00:00:00.000Z"],
+    ["skip", "2026-01-01T00:00:30.000Z"],
+  ]),
+)("a job of a worker that was killed with -9 runs late or is skipped: %s", async (missed, at) => {
   await writeLast("2025-01-01T00:00:30.000Z");
   const offset = Date.parse("2026-01-01T00:00:10Z") - Date.now();
   const workers = [startWorker(offset, missed), startWorker(offset, missed)];

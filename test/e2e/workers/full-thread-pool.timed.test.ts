@@ -1,5 +1,5 @@
 /** A worker keeps its lock while its own work fills Node's thread pool. */
-// @module-tag ci
+// @module-tag full
 
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";

@@ -68,20 +68,22 @@ describe.concurrent("X8: a block right after the first", () => {
     expect((await run(withClient(code, options))).out).toBe("lost");
   });
 
-  it("lock loses it where threads are forbidden, and the client says so", async () => {
+  it("lock loses it where threads are forbidden, and the client says so", {
+    tags: "full",
+  }, async () => {
     const code = withClient('block(await lock(copse, "/locks/forbidden"))');
     const { out, err } = await run(code, "--permission", "--allow-fs-read=*", "--allow-net");
     expect([out, err]).toEqual(["lost", expect.stringContaining("start Node with --allow-worker")]);
   });
 
-  it("lock keeps it in a worker thread", async () => {
+  it("lock keeps it in a worker thread", { tags: "full" }, async () => {
     const code = `${blockedHolder} console.log(await holdBlocked("${hub.url}"));`;
     const outer = `import { Worker } from "node:worker_threads";
       new Worker(${JSON.stringify(code)}, { eval: true });`;
     expect((await run(outer)).out).toBe("held");
   });
 
-  it("lock keeps it in a minified bundle of esbuild", async () => {
+  it("lock keeps it in a minified bundle of esbuild", { tags: "full" }, async () => {
     const outfile = join(temporaryFolder("bundle"), "app.cjs");
     const contents = `${blockedHolder} holdBlocked("${hub.url}").then(console.log);`;
     const how = { bundle: true, minify: true, keepNames: true, platform: "node" } as const;
@@ -148,7 +150,7 @@ describe.concurrent("X8: a blocked holder", () => {
   it.each([
     ["loses its session", "", /lost: it had no lock, job or key.*bindToProcess/],
     ["keeps it if it is bound", "await bindToProcess(copse);", /has kept the session alive/],
-  ])("that has released its lock %s", async (_, bind, logged) => {
+  ])("that has released its lock %s", { tags: "full" }, async (_, bind, logged) => {
     const code = `import { bindToProcess } from "copse/client/process"; ${bind}
       await withLock(copse, "/locks/" + copse.sessionId, () => {});
       const { path } = await copse.create("/service-", "", { ephemeral: true, sequential: true });
@@ -167,12 +169,18 @@ describe.runIf(process.platform === "linux").concurrent("X8: under ulimit -v", (
     [2, "lost"],
     [3, "lost"],
     [8, "held"],
-  ])("of %d GiB, a lock never aborts the process, and is %s in a block", async (gib, result) => {
-    const code = withClient('block(await lock(copse, "/locks/" + copse.sessionId))');
-    const limited = ["-c", `ulimit -v ${gib * 2 ** 20}; exec "$@"`, "sh", process.execPath];
-    const program = new Process("sh", [...limited, "--input-type=module", "--eval", code], { cwd });
-    expect([await program.exited, program.out.trim()], program.err).toEqual([0, result]);
-  });
+  ])(
+    "of %d GiB, a lock never aborts the process, and is %s in a block",
+    { tags: "full" },
+    async (gib, result) => {
+      const code = withClient('block(await lock(copse, "/locks/" + copse.sessionId))');
+      const limited = ["-c", `ulimit -v ${gib * 2 ** 20}; exec "$@"`, "sh", process.execPath];
+      const program = new Process("sh", [...limited, "--input-type=module", "--eval", code], {
+        cwd,
+      });
+      expect([await program.exited, program.out.trim()], program.err).toEqual([0, result]);
+    },
+  );
 });
 
 it("X8: one thread serves all clients, changes nothing on process, and lets it end", async () => {

@@ -13,6 +13,7 @@ import {
 import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
 import { mayUse } from "../../support/machine.ts";
 import { command, freePort, Process, root } from "../../support/processes.ts";
+import { sampled } from "../../support/sizes.ts";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
 const wrappers = ["dev", "lock", "elect", "register"] as const;
@@ -85,7 +86,7 @@ async function inTerminal(line: string, npmShell?: string) {
   };
 }
 
-describe.each(wrappers)("copse %s", (wrapper) => {
+describe.each(sampled(wrappers, 1))("copse %s", (wrapper) => {
   it.each([undefined, "sh", "bash"])("adds nothing to Ctrl-C (npm's shell: %s)", async (shell) => {
     const run = await inTerminal(await wrapped(wrapper), shell);
     run.pressCtrlC();

@@ -75,7 +75,9 @@ it.each(["is killed", "loses the hub"])("all processes end if the wrapper %s", a
   expect(living()).toEqual([]);
 });
 
-it("a script's trap runs, and --restart campaigns again after each loss", async () => {
+it("a script's trap runs, and --restart campaigns again after each loss", {
+  tags: "full",
+}, async () => {
   const script = "trap 'echo cleaned; exit' TERM; sh -c 'echo $$ ready; exec sleep 100'";
   const { wrapper } = await wrap("elect /again --restart", script);
   relay.cut();

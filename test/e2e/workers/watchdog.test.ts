@@ -62,7 +62,7 @@ function watchdogOf(worker: Process): number {
 const ended = (id: number) => until(async () => processes().every(({ pid }) => pid !== id));
 
 describe.concurrent("X10: the watchdog frees the lock", () => {
-  it("or gives up, if the hub is unreachable", async () => {
+  it("or gives up, if the hub is unreachable", { tags: "full" }, async () => {
     const own = await serve(temporaryFolder("gone"), await freePort());
     const worker = await holder({ urls: own.url });
     const watchdog = watchdogOf(worker);
@@ -85,7 +85,7 @@ describe.concurrent("X10: the watchdog frees the lock", () => {
     }
   });
 
-  it("after the first token has expired", async () => {
+  it("after the first token has expired", { tags: "full" }, async () => {
     const issuer = await Issuer.start();
     const folder = temporaryFolder("renewed");
     const identity = join(folder, "identity.json");

@@ -9,7 +9,7 @@ import { isFull } from "../../support/sizes.ts";
 import { mutations } from "./list.js";
 import { catchMutation, fitsSources } from "./run.js";
 
-const sampleStep = 7;
+const sampleStep = 14;
 const triesMax = 300;
 
 it("each known bug has its own name, fits the sources, and says what catches it", () => {
