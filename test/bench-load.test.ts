@@ -14,7 +14,9 @@ it.each([100, 1_024, 10_000])("has JSON documents of %d bytes that differ", (byt
   for (const text of texts) expect(JSON.parse(text)[0]).toHaveProperty("name");
 });
 
-it("masks its writes at each alignment, and acknowledges only replies that have arrived", async () => {
+it("masks its writes at each alignment, and acknowledges only replies that have arrived", {
+  tags: "ci",
+}, async () => {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
   await once(server, "listening");
   const opening = RawConnection.open((server.address() as AddressInfo).port);

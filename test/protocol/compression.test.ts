@@ -207,7 +207,7 @@ describe("[C19] a long value", () => {
     for (const { socket } of clients) socket.terminate();
   });
 
-  it("comes as it is if the hub has compressed too much", async () => {
+  it("comes as it is if the hub has compressed too much", { tags: "ci" }, async () => {
     const own = await startHub({ uws: null });
     const plain = await RawClient.connect(own.url);
     const data = "y".repeat(1_000_000);
@@ -220,7 +220,9 @@ describe("[C19] a long value", () => {
     await own.destroy();
   });
 
-  it("is compressed for a store in Node, not for its get, after a PUT and after a restart", async () => {
+  it("is compressed for a store in Node, not for its get, after a PUT and after a restart", {
+    tags: "ci",
+  }, async () => {
     let own = await startHub({ uws: null });
     await fetch(`${own.page}/v1/znodes/shop`, { method: "PUT", body: shop });
     for (let starts = 0; starts < 2; starts++) {

@@ -4,7 +4,9 @@ import { expect, it, onTestFinished } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
 
-it("a member without its data directory tells a new client why it is refused", async () => {
+it("a member without its data directory tells a new client why it is refused", {
+  tags: "ci",
+}, async () => {
   const hub = await startHub();
   await RawClient.connect(hub.url);
   renameSync(hub.data, `${hub.data}-away`);

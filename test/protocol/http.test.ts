@@ -210,7 +210,7 @@ describe("[C15] is not closed as too slow", () => {
   });
 });
 
-it("[C2] [H5] accepts the hub's own page through a forwarded port", async () => {
+it("[C2] [H5] accepts the hub's own page through a forwarded port", { tags: "ci" }, async () => {
   const hub = await startHub({ localPages: "own", advertise: "wss://hub.example/v1" } as object);
   const own = `http://127.0.0.1:${hub.port}`;
   const statusFor = async (origin: string): Promise<number> =>

@@ -34,7 +34,7 @@ async function read(copse: Copse): Promise<Record<string, string | Uint8Array | 
   return Object.fromEntries(await Promise.all(found));
 }
 
-it("long values stay the same in memory, log and snapshot", async () => {
+it("long values stay the same in memory, log and snapshot", { tags: "ci" }, async () => {
   const settings = { snapshotLogBytes: 300_000 };
   let hub: Hub = await startHub(settings);
   let copse = await connect(hub.url);
@@ -95,6 +95,7 @@ it.each(transports)(
 
 it.each(transports)(
   "frames that wait for a slow reader stay the same, by %s",
+  { tags: "ci" },
   async (transport) => {
     const hub = await startHub({ uws: transport === "uws" ? await nativeUws() : null });
     const [slow, other] = [await RawClient.connect(hub.url), await RawClient.connect(hub.url)];

@@ -186,7 +186,7 @@ describe("data", () => {
 });
 
 describe("waiting", () => {
-  it("[M12] [O15] atLeast waits at most a third of the timeout", async () => {
+  it("[M12] [O15] atLeast waits at most a third of the timeout", { tags: "ci" }, async () => {
     const patient = await RawClient.connect(hub.url, { timeout: 30_000 });
     const { zxid } = await client.ask({ op: "sync" });
     const [id] = patient.sendAll([{ op: "get", path: "/", atLeast: zxid + 1 }]);

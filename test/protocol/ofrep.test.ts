@@ -147,7 +147,9 @@ describe.each(transports)("by %s", (transport) => {
     await events.cancel();
   });
 
-  it("[N21] [N22] private flags need the right to read, and have no stream", async () => {
+  it("[N21] [N22] private flags need the right to read, and have no stream", {
+    tags: "ci",
+  }, async () => {
     const { hub, admin, origin, post } = await start();
     // The first request makes the member keep the flags.
     expect((await post(evaluate)).status).toBe(200);

@@ -168,7 +168,7 @@ describe("create", () => {
     await ensemble.close();
   });
 
-  it("znodes with a ttl end soon after it, however many there are", async () => {
+  it("znodes with a ttl end soon after it, however many there are", { tags: "ci" }, async () => {
     const ensemble = await testEnsemble();
     const copse = await ensemble.connect();
     const ops = Array.from({ length: 5_000 }, (_, at) => ({

@@ -199,7 +199,9 @@ it.each(Object.entries(limits))(
   },
 );
 
-it("[I9] shows a missing permission, and only notes that of a stranger", async () => {
+it("[I9] shows a missing permission, and only notes that of a stranger", {
+  tags: "ci",
+}, async () => {
   const visit = repeated(1, { op: "create", path: "/top" });
   await expectDiagnosis({}, visit, "permission.* at /top");
   await expectDiagnosis({}, { ...visit, auth: [] }, /^note: .*permission/);

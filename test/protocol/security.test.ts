@@ -23,7 +23,7 @@ async function start(settings: Parameters<typeof startHub>[0]): Promise<Hub> {
 }
 
 describe("the super identity", () => {
-  it("[A1] [A2] passes every ACL, but can't write reserved paths", async () => {
+  it("[A1] [A2] passes every ACL, but can't write reserved paths", { tags: "ci" }, async () => {
     const hub = await start({ superHash: await hashPassword(password) });
     const owner = await RawClient.connect(hub.url, {
       auth: [{ scheme: "digest", credential: "ann:her password" }],
@@ -184,7 +184,9 @@ describe("the audit log", () => {
 });
 
 describe("new connections", () => {
-  it("[A4] beyond the burst get 503 for a while, and existing ones stay", async () => {
+  it("[A4] beyond the burst get 503 for a while, and existing ones stay", {
+    tags: "ci",
+  }, async () => {
     const hub = await start({ handshakes: { perSecond: 5, burst: 3 } });
     const clients = await Promise.all([1, 2, 3].map(() => RawClient.connect(hub.url)));
     // A busy machine may have earned further ones meanwhile.

@@ -53,6 +53,7 @@ async function withWorker() {
 
 it.each(["expired", "retired"] as const)(
   "[S18] for five minutes after its token has %s",
+  { tags: "ci" },
   async (how) => {
     const worker = await withWorker();
     await worker[how]();
@@ -63,7 +64,7 @@ it.each(["expired", "retired"] as const)(
   },
 );
 
-it("[S18] without a limit once it has renewed its token", async () => {
+it("[S18] without a limit once it has renewed its token", { tags: "ci" }, async () => {
   const { expired, renew, pass, ping } = await withWorker();
   await expired();
   await renew();
@@ -95,7 +96,7 @@ it("[S18] [S9] also on a hub for development, after a block has cost the connect
   expect(await closeCodeOf(hub.url, blocked)).toBe(1000);
 });
 
-it("[S18] for five minutes again when the renewed token expires", async () => {
+it("[S18] for five minutes again when the renewed token expires", { tags: "ci" }, async () => {
   const { expired, renew, pass, ping } = await withWorker();
   await expired();
   await renew();

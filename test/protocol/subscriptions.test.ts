@@ -465,7 +465,9 @@ describe("since", () => {
     await owner.cut();
   });
 
-  it("[U5] works after a restart, and sends the state if the history is too short", async () => {
+  it("[U5] works after a restart, and sends the state if the history is too short", {
+    tags: "ci",
+  }, async () => {
     const limits = { ...defaultLimits, historyChanges: 20 };
     const own = await startHub({ limits, snapshotLogBytes: 2_000 });
     let client = await RawClient.connect(own.url);

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 
-it("[N4] PUT honours ttl, and refuses what it can't honour", async () => {
+it("[N4] PUT honours ttl, and refuses what it can't honour", { tags: "ci" }, async () => {
   const { page, member } = await startHub({ reapMs: 50 });
   const put = async (target: string): Promise<number> =>
     (await fetch(`${page}/v1/znodes/${target}`, { method: "PUT", body: "x" })).status;

@@ -146,7 +146,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
     await expect.poll(() => hub.member.figures.sessions).toBeLessThan(2);
   });
 
-  it("[N5] has the permissions of the caller", async () => {
+  it("[N5] has the permissions of the caller", { tags: "ci" }, async () => {
     const client = await connect(hub.url, {
       auth: () => [{ scheme: "digest", credential: "ann:secret" }],
     });
@@ -195,7 +195,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
   });
 });
 
-it("[N2] ?wait=500 is half a second", async () => {
+it("[N2] ?wait=500 is half a second", { tags: "ci" }, async () => {
   const hub = await startHub();
   onTestFinished(() => hub.destroy());
   const signal = AbortSignal.timeout(20_000);
@@ -254,16 +254,20 @@ it.each(transports)("[C13] refuses an unfinished upload over its budget, by %s",
   expect(await (await fetch(url)).text()).toHaveLength(body.length);
 });
 
-it.each(transports)("stores nothing of an upload that breaks off, by %s", async (by) => {
-  const own = await startHub({ uws: by === "uws" ? await nativeUws() : null });
-  onTestFinished(own.destroy);
-  const url = `${own.page}/v1/znodes/a`;
-  for (const headers of [{}, { "Content-Length": "100" }]) {
-    const upload = http.request(url, { method: "PUT", headers }).on("error", () => {});
-    upload.write("a part");
-    await expect.poll(() => own.member.figures.sessions).toBe(1);
-    upload.destroy();
-    await expect.poll(() => own.member.figures.sessions).toBe(0);
-  }
-  expect((await fetch(url)).status).toBe(404);
-});
+it.each(transports)(
+  "stores nothing of an upload that breaks off, by %s",
+  { tags: "ci" },
+  async (by) => {
+    const own = await startHub({ uws: by === "uws" ? await nativeUws() : null });
+    onTestFinished(own.destroy);
+    const url = `${own.page}/v1/znodes/a`;
+    for (const headers of [{}, { "Content-Length": "100" }]) {
+      const upload = http.request(url, { method: "PUT", headers }).on("error", () => {});
+      upload.write("a part");
+      await expect.poll(() => own.member.figures.sessions).toBe(1);
+      upload.destroy();
+      await expect.poll(() => own.member.figures.sessions).toBe(0);
+    }
+    expect((await fetch(url)).status).toBe(404);
+  },
+);

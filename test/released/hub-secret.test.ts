@@ -1,4 +1,5 @@
 /** Tokens and running members depend on the keys that a hub derives from its secret. */
+// @module-tag ci
 
 import { join } from "node:path";
 import { runnerImport } from "vite";

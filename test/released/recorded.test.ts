@@ -27,18 +27,23 @@ it("all releases have a record", () => {
   );
 });
 
-it("the flags, settings, metrics and exit codes of the previous release are kept", async () => {
+it("the flags, settings, metrics and exit codes of the previous release are kept", {
+  tags: "ci",
+}, async () => {
   const [was, now] = [json<Surface>(previousCommit(), "surface.json"), await surfaceOf(command)];
   const kinds = Object.keys(was) as (keyof Surface)[];
   const lost = kinds.flatMap((kind) => was[kind].filter((fact) => !now[kind].includes(fact)));
   expectOnlyListed("surface", lost);
 });
 
-it.each(releases())("a data directory of %s opens whole, and its state goes on", (commit) =>
-  expectWhole({
-    ...json<StoredSamples>(commit, "stored.json.gz"),
-    files: json(commit, "directory.json.gz"),
-  }),
+it.each(releases())(
+  "a data directory of %s opens whole, and its state goes on",
+  { tags: "ci" },
+  (commit) =>
+    expectWhole({
+      ...json<StoredSamples>(commit, "stored.json.gz"),
+      files: json(commit, "directory.json.gz"),
+    }),
 );
 
 it("the samples for the next record open whole too", { tags: "ci" }, async () => {

@@ -17,7 +17,7 @@ describe("a killed member's holders", () => {
   it.each([
     ["all URLs", 100, 3],
     ["one URL, and learn the others", 100, 1],
-  ])("dial a busy hub about once, if they know %s", async (_, count, urls) => {
+  ])("dial a busy hub about once, if they know %s", { tags: "ci" }, async (_, count, urls) => {
     const { hub, fleet, leader, known } = await start();
     await fleet.hold(count, known.slice(0, urls));
     fleet.handshakeMs = 30;
@@ -92,6 +92,7 @@ describe("a member that goes", () => {
 
   it.each(["stops", "is drained"])(
     "and %s sends sessions only as fast as the others take them, and pages last",
+    { tags: "ci" },
     async (how) => {
       const { hub, fleet, leader, known } = await start();
       await fleet.visit(20, known);

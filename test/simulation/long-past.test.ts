@@ -33,7 +33,9 @@ describe("a start", () => {
     return leader.member!.recovered.entries;
   }
 
-  it("replays at most 20 000 lone writes, also if it was restarted in between", async () => {
+  it("replays at most 20 000 lone writes, also if it was restarted in between", {
+    tags: "ci",
+  }, async () => {
     const { hub, copse } = await started(1, { snapshotLogBytes: 1e9 });
     await overwrite(hub, copse, 19_000, 1);
     expect(await replayed(hub)).toBeGreaterThan(19_000);
@@ -117,20 +119,31 @@ describe("a snapshot that replaces a large state", () => {
     return { hub, node, leader, ensemble, adopt };
   }
 
-  it.each(["a member", "an edge"])("is loaded after %s has dropped its own", async (kind) => {
-    const { hub, node, adopt } = await receiving(kind);
-    await expectCaughtUp(hub, node);
-    expect(adopt.mock.calls.map(([tree]) => tree.find("/b") !== undefined)).toEqual([false, true]);
-  });
+  it.each(["a member", "an edge"])(
+    "is loaded after %s has dropped its own",
+    { tags: "ci" },
+    async (kind) => {
+      const { hub, node, adopt } = await receiving(kind);
+      await expectCaughtUp(hub, node);
+      expect(adopt.mock.calls.map(([tree]) => tree.find("/b") !== undefined)).toEqual([
+        false,
+        true,
+      ]);
+    },
+  );
 
-  it.each([false, true])("loses nothing if it breaks off (crash: %s)", async (crashes) => {
-    const { hub, node, leader, ensemble } = await receiving("a member");
-    ensemble.cut(leader.id, node.id, true);
-    if (crashes) ensemble.crash(node);
-    ensemble.start(node);
-    await hub.advance(1_000);
-    expect(node.member!.tree.find("/b")).toBeDefined();
-    ensemble.heal();
-    await expectCaughtUp(hub, node);
-  });
+  it.each([false, true])(
+    "loses nothing if it breaks off (crash: %s)",
+    { tags: "ci" },
+    async (crashes) => {
+      const { hub, node, leader, ensemble } = await receiving("a member");
+      ensemble.cut(leader.id, node.id, true);
+      if (crashes) ensemble.crash(node);
+      ensemble.start(node);
+      await hub.advance(1_000);
+      expect(node.member!.tree.find("/b")).toBeDefined();
+      ensemble.heal();
+      await expectCaughtUp(hub, node);
+    },
+  );
 });

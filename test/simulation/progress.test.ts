@@ -22,6 +22,7 @@ it("keeps sessions, answers in time and repeats little, on slow disks and links"
 describe("[S8] a ping", () => {
   it.each(["follower", "leader"])(
     "does not wait for the %s's disk, but a read does",
+    { tags: "ci" },
     async (who) => {
       const hub = await new TimedHub({ sessionTimeoutMs: 10_000 }).start();
       const { leader, followers } = hub;

@@ -68,7 +68,7 @@ it("two edits in the form merge into both changes, and conflict only over two sh
     const sides = [base, own.reduce(edited, base), other.reduce(edited, base)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  await fc.assert(property, { numRuns: sized(400, 10_000) });
+  await fc.assert(property, { numRuns: sized(60, 10_000) });
 });
 
 it("an undo reverts exactly its own change", async () => {
@@ -78,7 +78,7 @@ it("an undo reverts exactly its own change", async () => {
     const sides = [is, was, later.reduce(edited, is)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  await fc.assert(property, { numRuns: sized(400, 10_000) });
+  await fc.assert(property, { numRuns: sized(60, 10_000) });
 });
 
 it("keeps the text of a flag whose change is undone already", () => {

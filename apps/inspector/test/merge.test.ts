@@ -60,7 +60,7 @@ it.each<[string, unknown, unknown, unknown, unknown]>([
   );
 });
 
-it("gives each generated change to its own part", async ({ annotate }) => {
+it("gives each generated change to its own part", { tags: "ci" }, async ({ annotate }) => {
   type Item = ReturnType<typeof item>;
   const step = fc.tuple(fc.constantFrom("n", "m", "remove", "add", "move"), fc.nat(5), fc.nat(5));
   const steps = fc.array(step, { minLength: 1, maxLength: 2 });

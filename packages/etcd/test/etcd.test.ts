@@ -40,6 +40,7 @@ it("a watch that ends before anybody reads it leaves no error to the process", a
 
 it.runIf(hasEtcd("a lease"))(
   "a lease that ends while it begins doesn't hold the member's id",
+  { tags: "ci" },
   async () => {
     const etcd = await client();
     const keys = new Keys("tested");
@@ -71,6 +72,7 @@ it.runIf(hasEtcd("snapshots"))("only a newer snapshot replaces the shared one", 
 
 it.runIf(hasEtcd("a watch")).each(["breaks", "goes on"])(
   "every entry is read if the watch %s after a fragment",
+  { tags: "ci" },
   async (fate) => {
     const [etcd, keys] = [await client(), new Keys(fate)];
     const watch = etcd.watch.bind(etcd);

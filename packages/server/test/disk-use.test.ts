@@ -6,7 +6,7 @@ import { startHub } from "../../../test/support/hub.ts";
 import { freePort } from "../../../test/support/processes.ts";
 import { diskUse } from "../src/disk/disk-use.ts";
 
-it("keeps its last measurement if the next one fails", async () => {
+it("keeps its last measurement if the next one fails", { tags: "ci" }, async () => {
   const folder = mkdtempSync(join(tmpdir(), "copse-use-"));
   writeFileSync(join(folder, "1.wal"), "four");
   const use = diskUse(folder);
@@ -15,7 +15,7 @@ it("keeps its last measurement if the next one fails", async () => {
   expect(use()).toMatchObject({ logBytes: 4, freeBytes: expect.any(Number) });
 });
 
-it("an edge has no disk, so a reserve refuses none of its writes", async () => {
+it("an edge has no disk, so a reserve refuses none of its writes", { tags: "ci" }, async () => {
   const peerListen = `127.0.0.1:${await freePort()}`;
   const both = { peerSecret: "s".repeat(16), diskReserveBytes: 1_000 };
   const hub = await startHub({ ...both, peerListen });

@@ -23,7 +23,7 @@ function watched(heap: { live: number; garbage: number }) {
   return { changes, looked, watch };
 }
 
-it("refuses nothing because of garbage", async () => {
+it("refuses nothing because of garbage", { tags: "ci" }, async () => {
   const { changes, looked } = watched({ live: 50, garbage: 45 });
   await looked(3);
   expect(changes).toEqual([]);

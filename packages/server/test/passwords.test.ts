@@ -22,7 +22,7 @@ const proved = (
     ),
   );
 
-it("a returning session comes before new ones", async () => {
+it("a returning session comes before new ones", { tags: "ci" }, async () => {
   const prover = new PasswordProver(null, limits);
   const order: string[] = [];
   const ask = (user: string, before: readonly [] | null): Promise<unknown> =>
@@ -69,7 +69,9 @@ it("a password is not hashed after its client has left", async () => {
   expect(prover.derived).toBe(2);
 });
 
-it("[C13] super passwords that arrive together share the limit of wrong ones", async () => {
+it("[C13] super passwords that arrive together share the limit of wrong ones", {
+  tags: "ci",
+}, async () => {
   const strict = { ...limits, superFailuresPerMinute: 1 };
   const prover = new PasswordProver(await hashPassword("right"), strict);
   const ask = (credential: string): Promise<unknown> =>

@@ -10,7 +10,9 @@ import { AuditLog } from "../src/audit-log.ts";
 
 const folder = temporaryFolder("reloads");
 
-it("a server uses files that changed after its configuration was read", async () => {
+it("a server uses files that changed after its configuration was read", {
+  tags: "ci",
+}, async () => {
   const [before, now] = [await hashPassword("before"), await hashPassword("now")];
   const file = join(folder, "super");
   writeFileSync(file, now);

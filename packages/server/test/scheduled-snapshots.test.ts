@@ -4,7 +4,9 @@ import { pino } from "pino";
 import { expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../../../test/support/hub.ts";
 
-it("a scheduled snapshot is saved although an old one can't be removed", async () => {
+it("a scheduled snapshot is saved although an old one can't be removed", {
+  tags: "ci",
+}, async () => {
   const folder = temporaryFolder("scheduled");
   // Only files are removed, so the folder stays.
   const [stuck, old] = [`copse-20200101T000000Z-7-1.snap`, `copse-20200102T000000Z-8-1.snap`];
@@ -45,7 +47,9 @@ it("the newest file decides when the next is due, not the start of the member", 
   await expect.poll(() => saved.map((count) => count()), { timeout: 20_000 }).toEqual([0, 1, 1, 1]);
 });
 
-it("a file from a clock that was ahead doesn't displace the newest snapshot", async () => {
+it("a file from a clock that was ahead doesn't displace the newest snapshot", {
+  tags: "ci",
+}, async () => {
   const folder = temporaryFolder("scheduled");
   const ahead = "copse-29990101T000000Z-7-1.snap";
   writeFileSync(`${folder}/${ahead}`, "");

@@ -47,7 +47,7 @@ it.each([
   },
 );
 
-it("a slow handshake finishes", async () => {
+it("a slow handshake finishes", { tags: "ci" }, async () => {
   const { hub, net, connect } = await service();
   const copse = await hub.until(connect());
   const { sessionId } = copse;

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { root } from "../../support/processes.ts";
 
-it("only our own calls have the protocol's types", () => {
+it("only our own calls have the protocol's types", { tags: "ci" }, () => {
   const cwd = temporaryFolder("requests");
   const lines = [
     `declare const { calls }: import("${root}/packages/client/src/index.ts").Copse;`,

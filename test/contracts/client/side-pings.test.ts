@@ -32,7 +32,7 @@ async function sessionOn(members: number) {
   return { hub, worker, ping, key: key! as ResumeKey };
 }
 
-it("[S18] keeps a session at any member, without a write", async () => {
+it("[S18] keeps a session at any member, without a write", { tags: "ci" }, async () => {
   const { hub, worker, ping, key } = await sessionOn(3);
   const { zxid } = hub.member().tree;
   hub.cutOff(worker);

@@ -225,6 +225,7 @@ const smallCalls = [true, false].flatMap((seesBytes): [string, boolean, Call][] 
 
 it.each(smallCalls)(
   "a small %s outwaits large changes, if seesBytes is %s",
+  { tags: "ci" },
   async (_, sees, call) => {
     const { hub, net, connect, timed, follower } = await network(sees);
     const [writer, copse] = [await hub.connect(), await connect(follower, 30_000)];

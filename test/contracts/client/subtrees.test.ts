@@ -62,22 +62,29 @@ it("a plan counts no ephemerals", async () => {
 it.each([
   ["above", "/copse/history", { "top/*": { type: "number" } }],
   ["below", "/copse/history/top/599", { ".": { type: "number" } }],
-])("a late misfit of a schema %s lets writeSubtree write nothing", async (_, policy, schema) => {
-  const copse = await new TestEnsemble().connect();
-  const data = JSON.stringify({ schema });
-  await ((await copse.exists(policy))
-    ? copse.set(policy, data)
-    : copse.create(policy, data, { parents: true }));
-  // With so much data, the first trial has none.
-  const fitting = Array.from({ length: 599 }, (_, at) => ({
-    path: `${at}`,
-    data: "1".padEnd(200),
-  }));
-  const write = (last: string, dryRun: boolean) =>
-    subtree.writeSubtree(copse, "/top", [...fitting, { path: "599", data: last }], { dryRun });
-  for (const dryRun of [true, false])
-    await expect(write("true", dryRun)).rejects.toMatchObject({ code: "SCHEMA", path: "/top/599" });
-  await write("1", true);
-  expect(await copse.exists("/top")).toBeNull();
-  expect(await write("1", false)).toEqual({ written: 600, skipped: 0 });
-});
+])(
+  "a late misfit of a schema %s lets writeSubtree write nothing",
+  { tags: "ci" },
+  async (_, policy, schema) => {
+    const copse = await new TestEnsemble().connect();
+    const data = JSON.stringify({ schema });
+    await ((await copse.exists(policy))
+      ? copse.set(policy, data)
+      : copse.create(policy, data, { parents: true }));
+    // With so much data, the first trial has none.
+    const fitting = Array.from({ length: 599 }, (_, at) => ({
+      path: `${at}`,
+      data: "1".padEnd(200),
+    }));
+    const write = (last: string, dryRun: boolean) =>
+      subtree.writeSubtree(copse, "/top", [...fitting, { path: "599", data: last }], { dryRun });
+    for (const dryRun of [true, false])
+      await expect(write("true", dryRun)).rejects.toMatchObject({
+        code: "SCHEMA",
+        path: "/top/599",
+      });
+    await write("1", true);
+    expect(await copse.exists("/top")).toBeNull();
+    expect(await write("1", false)).toEqual({ written: 600, skipped: 0 });
+  },
+);

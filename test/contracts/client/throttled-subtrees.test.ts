@@ -9,7 +9,9 @@ import { startHub } from "../../support/hub.ts";
 const throttled = new CopseError("THROTTLED", "too many requests");
 afterEach(() => void vi.useRealTimers());
 
-it("copies a subtree that needs more requests than the session's burst", async () => {
+it("copies a subtree that needs more requests than the session's burst", {
+  tags: "ci",
+}, async () => {
   const hub = await startHub({ budgets: { requestsBurst: 4, requestsPerSecond: 100 } });
   onTestFinished(() => hub.destroy());
   const copse = await connect(hub.url);

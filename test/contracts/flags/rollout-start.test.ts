@@ -28,26 +28,30 @@ it.each(["hotfix", null])("a rollout of two znodes, with the direct write %s", a
   expect((await copse.get("/b")).data).toBe(written ?? "new");
 });
 
-it.each(["withdrawn", "promoted"])("a rollout is %s while it is throttled", async (outcome) => {
-  const budgets = { requestsPerSecond: 20, requestsBurst: 20 };
-  const hub = await startHub({ budgets });
-  const copse = await connect(hub.url);
-  onTestFinished(() => copse.close().then(() => hub.destroy()));
-  await copse.create("/a", "old");
-  const stop = new AbortController();
-  const onHeld = (): void => {
-    for (let count = 0; count < 30; count++) copse.exists("/a").catch(() => {});
-    if (outcome === "withdrawn") stop.abort();
-  };
-  const options = { min: 0, holdMs: 10, steps: [50], signal: stop.signal, onHeld };
-  const result = await rollout(copse, [{ path: "/a", data: "new" }], options);
-  let canaries: readonly string[] | undefined;
-  // This read may be throttled too.
-  await expect
-    .poll(async () => (canaries = (await copse.children("/copse/rollout")).children))
-    .toBeDefined();
-  expect([result.outcome, canaries]).toEqual([outcome, []]);
-});
+it.each(["withdrawn", "promoted"])(
+  "a rollout is %s while it is throttled",
+  { tags: "ci" },
+  async (outcome) => {
+    const budgets = { requestsPerSecond: 20, requestsBurst: 20 };
+    const hub = await startHub({ budgets });
+    const copse = await connect(hub.url);
+    onTestFinished(() => copse.close().then(() => hub.destroy()));
+    await copse.create("/a", "old");
+    const stop = new AbortController();
+    const onHeld = (): void => {
+      for (let count = 0; count < 30; count++) copse.exists("/a").catch(() => {});
+      if (outcome === "withdrawn") stop.abort();
+    };
+    const options = { min: 0, holdMs: 10, steps: [50], signal: stop.signal, onHeld };
+    const result = await rollout(copse, [{ path: "/a", data: "new" }], options);
+    let canaries: readonly string[] | undefined;
+    // This read may be throttled too.
+    await expect
+      .poll(async () => (canaries = (await copse.children("/copse/rollout")).children))
+      .toBeDefined();
+    expect([result.outcome, canaries]).toEqual([outcome, []]);
+  },
+);
 
 it("min: 0 doesn't promote a canary on which all workers close", async () => {
   const hub = new TestEnsemble();

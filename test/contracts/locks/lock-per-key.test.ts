@@ -152,7 +152,9 @@ describe("requests", () => {
 });
 
 describe("a queue that other clients share", () => {
-  it("has one holder at a time, in order, with a client of the previous release", async () => {
+  it("has one holder at a time, in order, with a client of the previous release", {
+    tags: "ci",
+  }, async () => {
     if (!hasCommit("the previous release", previousCommit())) return;
     const old = await previousClient();
     const hub = new TestEnsemble();

@@ -80,7 +80,9 @@ describe("under cuts, lost sessions and restarts", () => {
     },
   ];
   for (const { name, most, holdMs, take } of kinds) {
-    it(`${name} never has more than ${most} holders with live signals, and no token comes twice`, async () => {
+    it(`${name} never has more than ${most} holders with live signals, and no token comes twice`, {
+      tags: "ci",
+    }, async () => {
       const { hub, mostAtOnce, tokens } = await contend({
         speeds: [0.95, 1, 1.02, 1.05],
         rounds: 40,

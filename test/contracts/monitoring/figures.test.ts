@@ -42,7 +42,7 @@ describe("the hub", () => {
     expect({ ...hub.member().work }).toMatchObject({ failingSchedules: 1, overdueSchedules: 1 });
   });
 
-  it("counts 30 million partitions without memory for each", async () => {
+  it("counts 30 million partitions without memory for each", { tags: "ci" }, async () => {
     const hub = new TestEnsemble();
     const copse = await hub.connect();
     const before = process.memoryUsage().heapUsed;

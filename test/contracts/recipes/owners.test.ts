@@ -276,7 +276,9 @@ describe("owners in processes that fail", () => {
     },
   );
 
-  it("move the keys of a worker whose callbacks all throw, and try it again later", async () => {
+  it("move the keys of a worker whose callbacks all throw, and try it again later", {
+    tags: "ci",
+  }, async () => {
     let broken: AppProcess | undefined;
     const { rig, hub, running } = await fleet(2, 30, (_key, process) => {
       if (process === broken) throw new Error("no disk");

@@ -247,7 +247,7 @@ describe("delayed jobs", () => {
     return { hub, workers, lateMs, takes: () => hub.member().figures.requests.get("takeJob")! };
   }
 
-  it("[L14] wake few of 200 idle workers, on time", async () => {
+  it("[L14] wake few of 200 idle workers, on time", { tags: "ci" }, async () => {
     const { hub, lateMs, takes } = await start(200, [2_030, 3_110, 4_170]);
     const before = takes();
     await hub.advance(4_000);
@@ -278,7 +278,9 @@ describe("rooms", () => {
     { scheme: "world", id: "anyone", perms: ["read", "create", "delete", "write"] },
   ] as const;
 
-  it("[O6] go after their last visit, also after a crash or a restart, unless they were given something", async () => {
+  it("[O6] go after their last visit, also after a crash or a restart, unless they were given something", {
+    tags: "ci",
+  }, async () => {
     const hub = new TestEnsemble();
     const [copse, crashing] = (await clientsOf(hub, 2)) as [Copse, Copse];
     await copse.create("/p/made", null, { parents: true });

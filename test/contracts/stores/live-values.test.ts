@@ -122,7 +122,7 @@ it("tells a denied read from a missing znode", async () => {
   await expect(values.read("/private")).rejects.toMatchObject({ code: "NO_AUTH" });
 });
 
-it("reads another client's write after a sync, as the guide shows", async () => {
+it("reads another client's write after a sync, as the guide shows", { tags: "ci" }, async () => {
   for (let count = 0; count < 200; count++) {
     await copse.set(Shop, { limit: count });
     await values.client.sync();
@@ -130,7 +130,7 @@ it("reads another client's write after a sync, as the guide shows", async () => 
   }
 });
 
-it("without a hub, waits once and then gives the default at once", async () => {
+it("without a hub, waits once and then gives the default at once", { tags: "ci" }, async () => {
   values = liveValues(`ws://127.0.0.1:${await freePort()}`, { waitMs: 200 });
   expect(await limit()).toBe(0);
   const timer = new Promise((resolve) => setImmediate(resolve, "later"));
@@ -230,7 +230,7 @@ it.each(["expired", "revoked"])("B2: a token that is %s harms no newer one", asy
   expect(await read(await fresh(), "/other")).toBe("secret");
 });
 
-it("B2: a wrong password shares nothing with the right one", async () => {
+it("B2: a wrong password shares nothing with the right one", { tags: "ci" }, async () => {
   const authOf = (credential: string) => (): Credential[] => [{ scheme: "digest", credential }];
   const ann = await connect(hub.url, { auth: authOf("ann:right") });
   await ann.create("/private", "secret", { acl: [{ scheme: "auth", id: "", perms: ["read"] }] });

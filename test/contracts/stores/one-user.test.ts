@@ -147,7 +147,9 @@ describe("a store that was awaited without a listener", () => {
     expect([store.get(), tree.get()?.data, store.status]).toEqual(["new", "new", "live"]);
   });
 
-  it("outlasts thousands that were awaited once, which don't use up the subscriptions", async () => {
+  it("outlasts thousands that were awaited once, which don't use up the subscriptions", {
+    tags: "ci",
+  }, async () => {
     const { hub, admin, page } = await annReads();
     const kept = page.store("/public");
     await hub.until(kept.ready());

@@ -26,7 +26,7 @@ async function page() {
   return { copse, show, shows: (...all: unknown[]) => expect.poll(() => results).toEqual(all) };
 }
 
-it("a suspended hook gets no value that its definition refuses", async () => {
+it("a suspended hook gets no value that its definition refuses", { tags: "ci" }, async () => {
   const { copse, show, shows } = await page();
   await copse.create("/a", "2");
   const loose = defineNode<number>("/a");
