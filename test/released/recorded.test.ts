@@ -8,7 +8,7 @@ import { countJobs, workQueue } from "@copse/recipes/work-queue";
 import { afterAll, expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { listedReleases, previousCommit } from "../support/older-build.ts";
-import { command, killAll } from "../support/processes.ts";
+import { command, killAll, until } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { expectOnlyListed } from "./breaks.ts";
 import { recorded, releases, restoreFiles } from "./record/records.ts";
@@ -63,7 +63,11 @@ async function expectWhole(samples: StoredSamples & { files: Record<string, stri
   restoreFiles(data, files);
   const hub = await startHub({}, data);
   // Without a credential: the session has kept its identities.
-  const client = await RawClient.connect(hub.url, { session, id: 100_000 });
+  const client = await until(async () => {
+    const resumed = await RawClient.connect(hub.url, { session, id: 100_000 });
+    // A member that needs seconds for its start asks clients to try again.
+    return resumed.session["error"]?.code !== "UNAVAILABLE" && resumed;
+  });
   expect(client.session).toMatchObject({ resumed: true, lastId: unacknowledged[0]["id"] });
   expect(await client.ask(unacknowledged[0])).toEqual(unacknowledged[1]);
   for (const [request, reply] of reads)
