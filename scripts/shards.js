@@ -1,4 +1,4 @@
-/** The parts of `test:full`. The nightly workflow runs them side by side. */
+/** The parts of the tests. The workflows run them side by side. */
 import { readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { root } from "./bootstrap.js";

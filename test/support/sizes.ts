@@ -1,4 +1,4 @@
-/** Sizes for `test:full`. */
+/** Sizes and cases that differ between CI and `test:full`. */
 
 export const isFull = process.env["COPSE_FULL"] !== undefined;
 
