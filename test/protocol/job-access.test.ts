@@ -108,6 +108,18 @@ it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
   },
 );
 
+it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
+  "[L16] a queue of many small groups is refused before its creator's small queue: %o",
+  async (budget) => {
+    const [, copse] = await clientsOf({ classes: { anonymous: budget, admin: budget } });
+    const put = (path: string, group?: string) =>
+      workQueue(copse, path).put("x".repeat(100), { group });
+    const puts = Array.from({ length: 200 }, (_, tenant) => put("/q", String(tenant)));
+    expect((await Promise.allSettled(puts)).at(-1)!.status).toBe("rejected");
+    for (let other = 0; other < 4; other++) await put("/other");
+  },
+);
+
 it("[L16] failed jobs leave room in a quota that their queue shares", async () => {
   const [copse] = await clientsOf();
   await copse.create("/copse/quota", '{"count":100}');
