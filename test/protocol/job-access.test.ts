@@ -1,7 +1,7 @@
 /** Jobs keep their protection wherever they move, and leave room in their creator's budget. */
 import { type AclItem, type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import { retryJob, workQueue } from "@copse/recipes/work-queue";
+import { countJobs, discardJob, retryJob, workQueue } from "@copse/recipes/work-queue";
 import { expect, it, onTestFinished } from "vitest";
 import { openIdentityFile, startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
@@ -119,6 +119,19 @@ it.each([{ znodes: 200 }, { createdBytes: 20_000 }])(
     for (let other = 0; other < 4; other++) await put("/other");
   },
 );
+
+it("[L26] a replacement keeps a failed job that its caller may not discard", async () => {
+  const [owner, stranger] = await clientsOf();
+  const terms = { key: "k", ifExists: "replace" } as const;
+  await owner.create("/q/jobs", null, { parents: true });
+  await workQueue(owner, "/q", { acl }).put("private", terms);
+  await (await workQueue(owner, "/q").take()).fail("broken");
+  await expect(discardJob(stranger, "/q", "job-0000000000@k")).rejects.toMatchObject(denied);
+  await workQueue(stranger, "/q").put("public", terms);
+  expect((await countJobs(owner, "/q")).failed).toBe(1);
+  await workQueue(owner, "/q", { acl }).put("newer", terms);
+  expect((await countJobs(owner, "/q")).failed).toBe(0);
+});
 
 it("[L16] failed jobs leave room in a quota that their queue shares", async () => {
   const [copse] = await clientsOf();
