@@ -76,6 +76,14 @@ describe("J10: job.snooze", () => {
     expect((await countJobs(copse, "/q")).retrying).toBe(1);
   });
 
+  it("with an invalid delay and without `return` doesn't finish the job", async () => {
+    const { copse, jobs, errors, work } = await queue();
+    await jobs.put("x");
+    await work(10, (job) => void job.snooze(Number.NaN));
+    expect((await countJobs(copse, "/q")).retrying).toBe(1);
+    expect(errors).toEqual([expect.any(RangeError)]);
+  });
+
   it("works without `return`, also on a typed job", async () => {
     const { hub, copse } = await queue();
     const typed = workQueue(copse, defineNode<number>("/q"));
