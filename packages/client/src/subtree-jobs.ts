@@ -3,21 +3,25 @@
  *
  * Invariants:
  * - A worker never sees a job without its delay, because both are written in one txn.
- * - A job that waits for its retry arrives before the other jobs, and holds up its group again.
+ * - A job that waits for its retry arrives before the other jobs of its group, and holds them up again.
  */
-import { jobDelayedAt } from "@copse/protocol/layouts";
+import { jobDelayedAt, jobSuffixIn } from "@copse/protocol/layouts";
 import type { MultiOp } from "./calls/call.ts";
 import type { CarriedZnode } from "./calls/carried.ts";
-import { parentOf } from "./path.ts";
+import { nameOf, parentOf } from "./path.ts";
 
 /** The relative path of the job, if this znode is a job's delay. */
 export function delayedJobOf({ path, kind }: CarriedZnode): string | undefined {
   return kind?.ttl === undefined ? undefined : jobDelayedAt(`/${path}`)?.slice(1);
 }
 
-/** The relative paths of the jobs that wait for a retry. Only their delays have data. */
+/**
+ * The relative paths of the jobs that wait for a retry, and can hold up a group or a key. Only the
+ * delay of a retry has data.
+ */
 export function retryingJobsIn(znodes: readonly CarriedZnode[]): ReadonlySet<string> {
-  return new Set(znodes.flatMap((znode) => (znode.data !== null && delayedJobOf(znode)) || []));
+  const jobs = znodes.flatMap((znode) => (znode.data !== null && delayedJobOf(znode)) || []);
+  return new Set(jobs.filter((job) => jobSuffixIn(nameOf(job)) !== ""));
 }
 
 /**

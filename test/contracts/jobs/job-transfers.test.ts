@@ -115,3 +115,35 @@ it("imports a retrying job of the largest size", async () => {
   expect((await copse.get(path)).data === data).toBe(true);
   expect(await countJobs(copse, "/q")).toMatchObject({ retrying: 1 });
 });
+
+it.each(["import", "restore"] as const)(
+  "a snoozed job without a group keeps its only attempt in the %s of its queue",
+  async (way) => {
+    const { hub, copse, jobs, putOff } = await queue();
+    await jobs.put("once");
+    await putOff("snooze");
+    await (await removed(copse))[way]();
+    const started: unknown[] = [];
+    jobs.work(({ data }) => started.push(data), { attemptsMax: 1, onError: () => {} });
+    await hub.advance(1_000);
+    expect(started).toEqual([]);
+    await hub.advance(7_000);
+    expect(started).toEqual(["once"]);
+  },
+);
+
+it("an import that overwrites equal jobs counts no attempt, and holds up no group", async () => {
+  const { hub, copse, jobs, work } = await queue();
+  await jobs.put("later", { group, delayMs: dayMs });
+  await jobs.put(Uint8Array.of(255), { group });
+  const edited = await jobs.put("exported", { group });
+  const { znodes } = await carrySubtree(copse, "/q");
+  await copse.set(edited, "edited");
+  await writeSubtree(copse, "/q", znodes, { conflict: "overwrite" });
+  const versions = (await copse.childrenWithStats("/q/jobs")).children.map(({ stat }) => stat);
+  expect(versions).toMatchObject([{ version: 0 }, { version: 0 }, { version: 2 }]);
+  const started = await work();
+  await hub.advance(1_000);
+  expect(started).toHaveLength(2);
+  expect(started).toContain("exported");
+});

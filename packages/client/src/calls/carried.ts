@@ -66,6 +66,12 @@ export function partlyHidden(top: string, znodes: readonly LiveZnode[]): string 
   return [...unseen].find(([path, count]) => count > 0 && !isSystem(path))?.[0];
 }
 
+export function isSameData(one: Data, other: Data): boolean {
+  if (!(one instanceof Uint8Array) || !(other instanceof Uint8Array))
+    return (one ?? null) === (other ?? null);
+  return one.length === other.length && one.every((byte, at) => byte === other[at]);
+}
+
 function isSystem(path: string): boolean {
   return path === "/copse" || path.startsWith("/copse/");
 }
