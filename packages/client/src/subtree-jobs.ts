@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - A worker never sees a job without its delay, because both are written in one txn.
- * - A job that waits for its retry arrives before the other jobs of its group, and holds them up again.
+ * - A job that waits for its retry arrives before the rest of its group, and holds it up again.
  */
 import { jobDelayedAt, jobSuffixIn } from "@copse/protocol/layouts";
 import type { MultiOp } from "./calls/call.ts";
@@ -33,6 +33,9 @@ export function inWritingOrder(znodes: readonly CarriedZnode[]): readonly Carrie
   for (const znode of znodes) delays.set(delayedJobOf(znode), znode);
   delays.delete(undefined);
   if (delays.size === 0) return znodes;
+  // A znode with children is no real delay, and must stay in front of them.
+  const parents = new Set(znodes.map(({ path }) => parentOf(`/${path}`)));
+  for (const [job, { path }] of delays) if (parents.has(`/${path}`)) delays.delete(job);
   const retrying = retryingJobsIn(znodes);
   const paired = new Set(znodes.flatMap(({ path }) => delays.get(path) ?? []));
   // A delay needs the folder `leases`, so these jobs follow all znodes outside their folder.

@@ -147,3 +147,14 @@ it("an import that overwrites equal jobs counts no attempt, and holds up no grou
   expect(started).toHaveLength(2);
   expect(started).toContain("exported");
 });
+
+it("imports a subtree that only looks like a queue", async () => {
+  const { copse } = await queue();
+  const name = "job-0000000001";
+  await copse.create(`/q/jobs/${name}`, "job", { parents: true });
+  await copse.create(`/q/leases/${name}`, "lease", { parents: true, ttl: dayMs });
+  await copse.create(`/q/leases/${name}/child`, "child");
+  await (await removed(copse)).import();
+  expect((await copse.get(`/q/leases/${name}/child`)).data).toBe("child");
+  expect(await copse.get(`/q/jobs/${name}`)).toMatchObject({ data: "job", stat: { version: 0 } });
+});
