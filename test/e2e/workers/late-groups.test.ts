@@ -60,6 +60,19 @@ it("J9: `copse jobs --group` shows the job in front, and changes only that group
   await client.close();
 });
 
+it("finds a job with a group by its number, which is what the inspector shows", async () => {
+  const hub = await serve(temporaryFolder("groups"), await freePort());
+  const { client, counts } = await troubledQueue(hub.url);
+  const run = async (...words: string[]) => (await copse(hub.url, "jobs", "/q", ...words)).code;
+  expect(await run("--group", "tenant 7", "--discard", "job-0000000004")).toBe(2);
+  expect(await run("--discard", "job-0000000003")).toBe(3);
+  expect(await run("--discard", "job-0000000004")).toBe(0);
+  expect(await run("--group", "tenant 7", "--retry", "job-0000000000")).toBe(0);
+  expect(await run("--cancel", "job-0000000002")).toBe(0);
+  expect(await counts()).toMatchObject({ waiting: 4, failed: 0 });
+  await client.close();
+});
+
 it.each([
   { port: "client", names: ["public"] },
   { port: "admin", names: ["private", "public"] },
