@@ -98,3 +98,10 @@ it("[I11] blames a queue for a full quota only if it has failed jobs", async () 
   await failAll();
   expect(await note()).toMatch(/The queue \/q uses the most, and has 40 failed jobs$/);
 });
+
+it("lets no group reverse the names that follow it in a page", async () => {
+  const { jobs, problems, failAll } = await queue();
+  for (const group of ["a\u202e", "b"]) await jobs.put("", { group });
+  await failAll();
+  expect(await problems()).toMatchObject([{ cause: "in the groups “a\\u202e”, “b”" }]);
+});

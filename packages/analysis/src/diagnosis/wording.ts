@@ -25,9 +25,13 @@ export function commandOf(...words: readonly (string | number)[]): string {
   return ["copse", ...safe].join(" ");
 }
 
-/** Marks text that an outsider may have chosen. */
+/** Marks text that an outsider may have chosen. It can't reverse the text after it. */
 export function quoted(text: string): string {
-  return `“${text.replace(/[“”]/g, '"')}”`;
+  const escaped = text.replace(
+    /[\u202a-\u202e\u2066-\u2069]/g,
+    (control) => `\\u${control.charCodeAt(0).toString(16)}`,
+  );
+  return `“${escaped.replace(/[“”]/g, '"')}”`;
 }
 
 /** The words of a problem whose line is its subject and then its cause. */
