@@ -93,3 +93,16 @@ it("discards a job that has snoozed", { tags: "full" }, async () => {
   expect(await jobs.size()).toBe(1);
   await end(opened);
 });
+
+it("shows a job's group as text in the tree, among children and in Changes", async () => {
+  await team.admin.create("/copse/history/jobs/named", "{}", { parents: true });
+  await workQueue(team.admin, "/jobs/named").put("", { group: "tenant 7", key: "a b" });
+  const opened = await open("n/jobs/named/jobs", "admin");
+  const { page } = opened;
+  const name = "job-0000000000@a b (tenant 7)";
+  await page.getByRole("link", { name, exact: true }).click();
+  await expect.poll(() => page.getByRole("tree").textContent()).toContain(name);
+  await page.goto(`${team.page}/#/changes?show=all`);
+  await page.getByRole("link", { name: `/jobs/named/jobs/${name}` }).waitFor();
+  await end(opened);
+});

@@ -12,7 +12,7 @@ import { guard } from "lit/directives/guard.js";
 import { changesHash, viewHash, znodeHash } from "../model/route.ts";
 import { icon } from "../parts/icons.ts";
 import { isCronState, parsed } from "../parts/kinds.ts";
-import { znodeLink } from "../parts/names.ts";
+import { spelledOut, withJobsDecoded, znodeLink } from "../parts/names.ts";
 import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { avatar } from "../parts/people.ts";
@@ -139,7 +139,7 @@ export class ChangeRow extends PageElement {
     const difference = (change: HistoryChange): TemplateResult => {
       const { path, was, is } = change;
       const show = other === null && isOfAccess(change) ? aclOf : textOf;
-      return html`${kept.length > 1 ? html`<b>${path}</b>` : nothing}
+      return html`${kept.length > 1 ? html`<b>${spelledOut(withJobsDecoded(path))}</b>` : nothing}
         <copse-difference .byLines=${true} .was=${show(other === null ? was : other.is)} .is=${show(is)}></copse-difference>`;
     };
     return html`<div class="details stack">

@@ -1,6 +1,6 @@
 /** Long names are cut in the middle, because they often differ only in their sequence number. */
 
-import { jobKeyIn, jobSuffixIn } from "@copse/protocol/layouts";
+import { jobGroupIn, jobKeyIn, jobSuffixIn } from "@copse/protocol/layouts";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
 import { sessionHash, type TabName, znodeHash } from "../model/route.ts";
@@ -37,7 +37,7 @@ export function cut(given: string): TemplateResult {
 /** The label keeps the two halves of a long name one word. */
 export function znodeLink(
   path: string,
-  name: string = path,
+  name: string = withJobsDecoded(path),
   tab: TabName = "data",
 ): TemplateResult {
   const isLong = name.length > wholeCharactersMax;
@@ -48,6 +48,14 @@ export function znodeLink(
 export function jobNameOf(name: string): string {
   const [key, bare] = [jobKeyIn(name), name.slice(0, name.length - jobSuffixIn(name).length)];
   return key === undefined ? bare : `${bare}@${key}`;
+}
+
+/** Shows the key and the group of a job in this path or name as the program has written them. */
+export function withJobsDecoded(path: string): string {
+  return path.replace(/job-\d{10}@[^/]+/g, (name) => {
+    const group = jobGroupIn(name);
+    return jobNameOf(name) + (group === undefined ? "" : ` (${group})`);
+  });
 }
 
 /** Only admins can open a session. */

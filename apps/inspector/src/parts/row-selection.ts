@@ -5,6 +5,7 @@
  */
 import { html, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
+import { withJobsDecoded } from "./names.ts";
 
 export class RowSelection {
   readonly names: Set<string> = new Set();
@@ -49,7 +50,7 @@ export class RowSelection {
       const isBack = Math.abs(to - from) < Math.abs(at - from);
       this.set(isBack ? [name] : [name, next], !isBack);
     };
-    return html`<td class="pick"><label><input type="checkbox" aria-label="Select ${name}"
+    return html`<td class="pick"><label><input type="checkbox" aria-label="Select ${withJobsDecoded(name)}"
       .checked=${live(this.names.has(name))} @click=${onClick} @keydown=${onKey} /></label></td>`;
   }
 }

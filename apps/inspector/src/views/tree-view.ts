@@ -15,7 +15,7 @@ import { before } from "../model/child-rows.ts";
 import { searchHash, znodeHash } from "../model/route.ts";
 import type { RowIndex, TreeRow } from "../model/row-index.ts";
 import { icon } from "../parts/icons.ts";
-import { cut } from "../parts/names.ts";
+import { cut, withJobsDecoded } from "../parts/names.ts";
 import { type Markup, PageElement } from "../parts/page-element.ts";
 import { treeStyles } from "../parts/tree-styles.ts";
 import { ageOf, countOf, numberOf } from "../parts/wording.ts";
@@ -209,7 +209,7 @@ export class TreeView extends PageElement {
       >
         <span class="twist" aria-hidden="true"
           @click=${(event: Event) => this.#twist(event, place)}>${hasChildren ? icon("next") : nothing}</span>
-        ${icon(hasChildren || stat.dataLength === 0 ? "folder" : "value")}${cut(name)}
+        ${icon(hasChildren || stat.dataLength === 0 ? "folder" : "value")}${cut(withJobsDecoded(name))}
         ${hasChildren ? html`<span class="note">${stat.numChildren.toLocaleString("en")}</span>` : nothing}
         ${
           stat.ephemeralOwner !== null

@@ -20,7 +20,7 @@ import { Poll } from "../model/poll.ts";
 import { lineOf } from "../model/values.ts";
 import { icon } from "../parts/icons.ts";
 import { isFields, parsed } from "../parts/kinds.ts";
-import { sessionLink, znodeLink } from "../parts/names.ts";
+import { sessionLink, withJobsDecoded, znodeLink } from "../parts/names.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { RowSelection } from "../parts/row-selection.ts";
@@ -194,7 +194,7 @@ export class ChildrenView extends PageElement {
       else if (hasValues) cells.push(value === null ? bytesOf(dataLength) : previewOf(value));
       return html`<tr>
         ${maySelect ? this.#selection.cell(names, at) : nothing}
-        <td>${znodeLink(joinPath(this.path, name), name)}</td>
+        <td>${znodeLink(joinPath(this.path, name), withJobsDecoded(name))}</td>
         ${cells.map((cell) => html`<td class="mono">${cell}</td>`)}
         <td>${mtime === 0 ? "" : `${ageOf(mtime)} ago`}</td>
         ${hasOwners ? html`<td>${owner === null ? "" : sessionLink(this.model, owner)}</td>` : nothing}
