@@ -106,3 +106,14 @@ it("shows a job's group as text in the tree, among children and in Changes", asy
   await page.getByRole("link", { name: `/jobs/named/jobs/${name}` }).waitFor();
   await end(opened);
 });
+
+it("asks in only one row if two jobs have the same number", { tags: "full" }, async () => {
+  // An import into another queue can cause this.
+  for (const group of ["a", "b"])
+    await team.admin.create(`/jobs/merged/jobs/job-0000000000@+${group}`, "", { parents: true });
+  const opened = await open("locks?text=/jobs/merged", "admin");
+  await button(opened.page, "Discard job-0000000000").last().click();
+  await opened.page.getByText("Discard 1 job of “b”?").first().waitFor();
+  expect(await button(opened.page, "Really discard job-0000000000").count()).toBe(1);
+  await end(opened);
+});

@@ -223,7 +223,7 @@ export class JobsView extends PageElement {
       <td>${countOf(attempts, "attempt")}</td>
       ${isRunning ? this.#runningCells(job) : this.#idleCells(job)}
       ${hasGroups ? html`<td class="group">${group === "" ? nothing : html`<bdi>${spelledOut(group.slice(0, cellUnitsMax))}</bdi>${held}`}</td>` : nothing}
-      <td class="action">${isRunning ? this.#freeButton(job, isAsked) : this.#buttons("", ` ${jobNameOf(name)}`, async () => [job])}</td></tr>
+      <td class="action">${isRunning ? this.#freeButton(job, isAsked) : this.#buttons("", ` ${jobNameOf(name)}`, async () => [job], name)}</td></tr>
       ${isAsked ? html`<tr><td colspan=${hasGroups ? 7 : 6}>${this.#question(job)}</td></tr>` : nothing}`;
   }
 
@@ -263,16 +263,20 @@ export class JobsView extends PageElement {
       <td class=${error === undefined ? "" : "words"}>${error?.slice(0, cellUnitsMax) ?? nothing}</td>`;
   }
 
-  #buttons(words: string, unseen: string, list: () => Promise<readonly JobRow[]>): Markup {
+  #buttons(
+    words: string,
+    unseen: string,
+    list: () => Promise<readonly JobRow[]>,
+    key: string = words + unseen,
+  ): Markup {
     if (this.state === "running") return nothing;
     const what = words + unseen;
     const button = (verb: string, act: () => unknown, style = ""): Markup =>
       html`<button class=${style} aria-label=${verb + what} ?disabled=${this.isOff || this.doing !== null}
         @click=${({ detail }: MouseEvent) => detail < 2 && act()}>${verb + words}</button>`;
     const { asked } = this;
-    const jobs = asked?.key === what ? asked.jobs : null;
-    const ask = (): unknown =>
-      this.attempt(async () => (this.asked = { key: what, jobs: await list() }));
+    const jobs = asked?.key === key ? asked.jobs : null;
+    const ask = (): unknown => this.attempt(async () => (this.asked = { key, jobs: await list() }));
     return html`${jobs ? html`<span role="status">Discard ${countOf(jobs.length, "job")}${groupsOf(jobs)}?</span>` : this.state === "failed" ? button("Retry", () => this.#act(list, true)) : nothing}
       ${jobs ? button("Really discard", () => this.#act(async () => jobs, false), "danger") : button("Discard", ask)}
       ${jobs ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
