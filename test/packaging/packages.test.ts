@@ -26,9 +26,8 @@ const folder = temporaryFolder("packaging");
 const packs = join(folder, "packs");
 const tarball = join(packs, `copse-${version}.tgz`);
 const installed = join(folder, "installed");
-beforeAll(() => {
-  packInto(packs);
-});
+// Packing builds the package, which can take minutes on a busy machine.
+beforeAll(() => void packInto(packs), 600_000);
 afterAll(() => {
   killAll();
   rmSync(folder, { recursive: true, force: true });
