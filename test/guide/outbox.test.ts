@@ -1,5 +1,5 @@
 /** The outbox of the page on work queues, as it is printed, on PostgreSQL. */
-// @module-tag full
+// @module-tag ci
 
 import { createRequire } from "node:module";
 import { setTimeout } from "node:timers/promises";
@@ -63,7 +63,27 @@ describe.runIf(mayRun)("the guide's outbox", () => {
     );
   const left = async () => (await sql.query("SELECT tenant, error FROM outbox ORDER BY id")).rows;
 
-  it("sets invalid rows aside, and goes on", async () => {
+  it("puts each row once, also after a crash before the delete", async () => {
+    const { copse, other } = await start("text");
+    await insert("a", 2);
+    const crashed = Promise.withResolvers<void>();
+    startRelay(other, {
+      async query(text, values) {
+        if (!text.startsWith("DELETE")) return sql.query(text, values);
+        crashed.resolve();
+        await other.close();
+        return { rows: [] };
+      },
+    });
+    await crashed.promise;
+    startRelay(copse, sql);
+    await expect.poll(left).toEqual([]);
+    const mail = workQueue(copse, Mail);
+    expect(await mail.size()).toBe(2);
+    expect(await mail.take()).toMatchObject({ data: { to: "1" }, group: "a" });
+  });
+
+  it("sets invalid rows aside, and goes on", { tags: "full" }, async () => {
     const { copse } = await start("text");
     const bodies = [{ to: 7 }, null, { to: "x".repeat(3_000_000) }, { to: "x".repeat(1_100_000) }];
     for (const body of bodies)
@@ -78,6 +98,7 @@ describe.runIf(mayRun)("the guide's outbox", () => {
 
   it.each(["int", "bigint", "text"])(
     "skips a full tenant of the type %s, and keeps its order",
+    { tags: "full" },
     async (type) => {
       const { copse, other } = await start(type);
       await insert(7, 250);

@@ -9,7 +9,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { type Copse, connect } from "copse/client";
 import { lock, lockHolder } from "copse/recipes/lock";
-import { countJobs, workQueue } from "copse/recipes/work-queue";
+import { countJobs } from "copse/recipes/work-queue";
 import {
   afterAll,
   afterEach,
@@ -136,20 +136,6 @@ describe.runIf(hasDatabase)("the example", () => {
     expect(await rows("SELECT FROM orders WHERE state = 'complete'")).toHaveLength(2);
     expect((await countJobs(copse, "/jobs/receipts")).failed).toBe(0);
   }
-
-  it("the guide's outbox puts each row once, also after a crash before the delete", async () => {
-    await database.query(`CREATE TABLE outbox (id serial, tenant text, body text);
-      INSERT INTO outbox (tenant, body) VALUES ('a', 'first'), ('a', 'second')`);
-    const code = codeWith("recipes/work-queue.md", "FROM outbox");
-    const relay = new Function("sql", "mail", `return (async () => { ${code} })()`);
-    const mail = workQueue(copse, "/jobs/outbox");
-    await database.query("BEGIN READ ONLY");
-    await expect(relay(database, mail)).rejects.toThrow("read-only");
-    await database.query("ROLLBACK");
-    await relay(database, mail);
-    expect([await rows("SELECT FROM outbox"), await mail.size()]).toEqual([[], 2]);
-    expect(await mail.take()).toMatchObject({ data: "first", group: "a" });
-  });
 
   it("X13: finishes its request and its job at SIGTERM", async () => {
     const app = await startApp();
