@@ -23,9 +23,7 @@ const fill = (folder: string, length: number) =>
     ),
   ]);
 
-it("has one line for a txn, one value for a folder of tenants, and no marks in a new sentence", {
-  tags: "full",
-}, async () => {
+it("has one line for a txn, one value for a folder of tenants, and no marks in a new sentence", async () => {
   await fill("/config/tenants", 500);
   for (const [name, after] of [
     ["whole", "Winter sale: 20 % off"],

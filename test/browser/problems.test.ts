@@ -37,9 +37,7 @@ beforeAll(async () => {
 });
 afterAll(killAll);
 
-it("leads with a subject, counts in the header, and checks a refused right", {
-  tags: "full",
-}, async () => {
+it("leads with a subject, counts in the header, and checks a refused right", async () => {
   const [admin, billing] = [await client("ada", "admin"), await client("billing", "worker")];
   await admin.create("/jobs/reports/first", "", { parents: true });
   await admin.create("/copse/quota/jobs/reports", '{"count":1}', { parents: true });
