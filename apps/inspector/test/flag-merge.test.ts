@@ -62,23 +62,25 @@ function withChanges(...sources: [string, string, string]): FlagMeaning | null {
   return { ...theirs, ...Object.fromEntries(changed.map((key) => [key, mine[key]!])) };
 }
 
-it("two edits in the form merge into both changes, and conflict only over two shares", async () => {
+it("two edits in the form merge into both changes, and conflict only over two shares", {
+  tags: "ci",
+}, async () => {
   const property = fc.property(edits, edits, edits, (before, own, other) => {
     const base = before.reduce(edited, first);
     const sides = [base, own.reduce(edited, base), other.reduce(edited, base)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  await fc.assert(property, { numRuns: sized(60, 10_000) });
+  await fc.assert(property, { numRuns: sized(400, 10_000) });
 });
 
-it("an undo reverts exactly its own change", async () => {
+it("an undo reverts exactly its own change", { tags: "ci" }, async () => {
   const property = fc.property(edits, edit, edits, (before, own, later) => {
     const was = before.reduce(edited, first);
     const is = edited(was, own);
     const sides = [is, was, later.reduce(edited, is)] as const;
     expect(mergedMeaning(...sides)).toEqual(withChanges(...sides));
   });
-  await fc.assert(property, { numRuns: sized(60, 10_000) });
+  await fc.assert(property, { numRuns: sized(400, 10_000) });
 });
 
 it("keeps the text of a flag whose change is undone already", () => {

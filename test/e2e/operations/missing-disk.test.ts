@@ -84,9 +84,7 @@ it("[O26] members of init found no second hub if all start without their disks",
   await empty[1]!.printed(/Member 1 knows that the hub had data/);
 });
 
-it("an empty hub keeps the backups of another, and is a problem until they are moved", {
-  tags: "full",
-}, async () => {
+it("an empty hub keeps the backups of another, and is a problem until they are moved", async () => {
   const top = temporaryFolder("other-backups");
   const backups = join(top, "backups");
   const flags = ["--snapshot-every", "1s", "--snapshot-keep", "1", "--snapshot-to", backups];
