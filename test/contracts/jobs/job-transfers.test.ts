@@ -117,10 +117,10 @@ it("imports a retrying job of the largest size", async () => {
 });
 
 it.each(["import", "restore"] as const)(
-  "a snoozed job without a group keeps its only attempt in the %s of its queue",
+  "a snoozed job keeps its only attempt in the %s of its queue",
   async (way) => {
     const { hub, copse, jobs, putOff } = await queue();
-    await jobs.put("once");
+    await jobs.put("once", { group });
     await putOff("snooze");
     await (await removed(copse))[way]();
     const started: unknown[] = [];
