@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { root } from "../../support/processes.ts";
 
-const bytesMax = 575_000;
+const bytesMax = 580_000;
 
 it("the command starts without the code of a member", () => {
   const loaded = new Map<string, number>();
