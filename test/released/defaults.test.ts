@@ -6,13 +6,17 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeAll, expect, it } from "vitest";
 import { aclOnlyRulesFile, openIdentityFile, temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
-import { buildCommit, previousCommit } from "../support/older-build.ts";
+import { previousCommand } from "../support/older-build.ts";
 import { command, copse, copseWith, freePort, killAll, Process } from "../support/processes.ts";
 import { copseOffline, tokenFrom } from "../support/written-hub.ts";
 
+let old: string;
+
 afterEach(killAll);
 // The first file that needs the previous release builds it, which can take minutes.
-beforeAll(() => void buildCommit(previousCommit()), 600_000);
+beforeAll(async () => {
+  old = await previousCommand();
+}, 600_000);
 
 async function serveWith(program: string, flags: string[], env = process.env): Promise<Process> {
   const hub = new Process(process.execPath, [program, "serve", ...flags], { env });
@@ -21,7 +25,6 @@ async function serveWith(program: string, flags: string[], env = process.env): P
 }
 
 it("a hub of init goes on, and init --update restores its had-data", async () => {
-  const old = buildCommit(previousCommit());
   const top = join(temporaryFolder("of-init"), "hub");
   const [config, listen] = [join(top, "copse.json"), `127.0.0.1:${await freePort()}`];
   run(process.execPath, old, "init", top, "--listen", listen, "--origin", "https://shop.example");
@@ -57,7 +60,7 @@ it("a container's settings go on, and it leaves no state outside its volume", as
   };
   const inside = (...words: string[]): Promise<number | null> =>
     new Process(process.execPath, [command, ...words], { env }).exited;
-  const before = await serveWith(buildCommit(previousCommit()), ["--container"], env);
+  const before = await serveWith(old, ["--container"], env);
   await inside("create", "/config/kept", "1");
   await before.kill9();
   await serveWith(command, ["--container"], env);
@@ -79,7 +82,7 @@ it("a hub with only ACLs is not ready until its rules say so", async () => {
     ...["--data", data, "--listen", listen, "--origin", "https://shop.example"],
     ...["--identity", openIdentityFile(), "--super-file", superFile],
   ];
-  const before = await serveWith(buildCommit(previousCommit()), flags);
+  const before = await serveWith(old, flags);
   await copse(url, ...asSuper, "create", "/kept", "1");
   await before.kill9();
   const hub = await serveWith(command, flags);

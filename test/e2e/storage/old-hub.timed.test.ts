@@ -9,7 +9,7 @@ import { afterEach, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
 import { oldHubs, serveBuild } from "../../support/old-hub.ts";
-import { buildCommit, previousCommit } from "../../support/older-build.ts";
+import { previousCommand, previousCommit } from "../../support/older-build.ts";
 import { command, copse, freePort, killAll, serve } from "../../support/processes.ts";
 
 const oldHub = oldHubs();
@@ -75,7 +75,7 @@ it("opens the long log of the previous release, which opens this build's files t
   tags: "full",
 }, async () => {
   if (!hasCommit("the release with a long log", previousCommit())) return;
-  const released = buildCommit(previousCommit());
+  const released = await previousCommand();
   for (const [make, next] of [
     [oldHubs(released), command],
     [oldHub, released],
