@@ -2,7 +2,7 @@
  * The code for pages uses only what the browsers of the guide have. The compiler finds each use of
  * the host's API, and MDN's data has its first versions.
  */
-// @module-tag ci
+// @module-tag full
 
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";

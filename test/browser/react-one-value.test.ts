@@ -10,6 +10,7 @@ import { type BundledPage, serveBundledPage } from "../support/bundled-page.ts";
 import { launch, openPage } from "../support/chromium.ts";
 import { startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
+import { sampled } from "../support/sizes.ts";
 
 const script = `
   import { canaries } from "copse/client/canary";
@@ -61,7 +62,7 @@ beforeAll(async () => {
   };
 });
 
-describe.each(["CopseProvider", "ReaderProvider"])("[Y23] below a %s", (provider) => {
+describe.each(sampled(["CopseProvider", "ReaderProvider"]))("[Y23] below a %s", (provider) => {
   async function visit(first: string) {
     const hub = await startHub();
     const copse = await connect(hub.url);

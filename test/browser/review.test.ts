@@ -1,5 +1,5 @@
 /** The inspector saves what the user meant, and its review says so. */
-// @module-tag ci
+// @module-tag full
 
 import { defineFlags, flagValue } from "@copse/openfeature/values";
 import type { Page } from "playwright";

@@ -153,7 +153,7 @@ it("a number that is back at its saved value follows the colleague", async () =>
 
 it.each(Array.from({ length: sized(1, 3) }, (_, at) => seed + at))(
   "every kind of field shows a colleague's save or a conflict, with seed %i",
-  { timeout: 180_000 },
+  { tags: "full", timeout: 180_000 },
   async (own) => {
     const path = `/config/seed-${own}`;
     await openBoth(path);

@@ -50,7 +50,7 @@ describe("copse is a ZooKeeper for its clients", () => {
   });
 
   for (const about of ["watches", "access"] as const) {
-    it(`in random scripts about ${about}`, { timeout: 3_600_000 }, async () => {
+    it(`in random scripts about ${about}`, { tags: "full", timeout: 3_600_000 }, async () => {
       if (!isHere) return;
       let operations = 0;
       const property = fc.property(scriptsOf(about), async (steps) => {

@@ -2,7 +2,7 @@
  * `copse` can be installed from git: its command, all its modules, and a React page work.
  * Each package manager prepares a git dependency in its own way.
  */
-// @module-tag ci
+// @module-tag full
 
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -41,9 +41,7 @@ const installers = Object.entries({
 });
 
 for (const [name, script] of installers)
-  describe(`installed from git by ${name}`, { tags: name === "npm" ? "ci" : "full" }, () =>
-    testInstalled(name, script),
-  );
+  describe(`installed from git by ${name}`, () => testInstalled(name, script));
 
 function testInstalled(name: string, script: string): void {
   const app = temporaryFolder(`git-${name}`);
@@ -78,7 +76,7 @@ function testInstalled(name: string, script: string): void {
     expect(await run(process.execPath, "run.js", hubUrl)).toBe(String(checksInSuite));
   });
 
-  it("keeps a lock through a blocked event loop", { tags: "full" }, async () => {
+  it("keeps a lock through a blocked event loop", async () => {
     const code = `${blockedHolder} console.log(await holdBlocked("${hubUrl}"));`;
     expect(await run(process.execPath, "--input-type=module", "--eval", code)).toBe("held");
   });

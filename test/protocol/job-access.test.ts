@@ -133,7 +133,7 @@ it("[L26] a replacement keeps a failed job that its caller may not discard", asy
   expect((await countJobs(owner, "/q")).failed).toBe(0);
 });
 
-it("[L16] failed jobs leave room in a quota that their queue shares", async () => {
+it("[L16] failed jobs leave room in a quota that their queue shares", { tags: "ci" }, async () => {
   const [copse] = await clientsOf();
   await copse.create("/copse/quota", '{"count":100}');
   while (

@@ -33,7 +33,7 @@ describe.each(transports)("over %s", (transport) => {
     expect((await send("DELETE", "/users?recursive")).status).toBe(204);
   });
 
-  it("a PUT of 20 MB gets 413", async () => {
+  it("a PUT of 20 MB gets 413", { tags: "ci" }, async () => {
     const { page } = await startHub({ uws: transport === "ws" ? null : await nativeUws() });
     // Unlike `fetch`, curl goes on sending after an early answer.
     const statusOf = async (bytes: number): Promise<string> => {

@@ -40,7 +40,7 @@ describe("a killed member's holders", () => {
   it.each([
     ["given", 5],
     ["learned", 1],
-  ])("spread over the %s URLs", async (_, urls) => {
+  ])("spread over the %s URLs", { tags: "ci" }, async (_, urls) => {
     const { hub, fleet, leader, known } = await start(5);
     await fleet.hold(80, known.slice(0, urls));
     hub.ensemble.crash(leader);

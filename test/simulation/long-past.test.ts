@@ -75,7 +75,9 @@ it.each([
   expect(hub.traced("snapshot-installed")).toHaveLength(snapshots);
 });
 
-it("[C17] a tight heap shortens the log, and a follower still catches up", async () => {
+it("[C17] a tight heap shortens the log, and a follower still catches up", {
+  tags: "ci",
+}, async () => {
   const { hub, copse, leader, ensemble } = await started(3, { heapBytes: 1e6 });
   const [away] = hub.followers;
   ensemble.crash(away);

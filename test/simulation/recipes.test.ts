@@ -28,7 +28,7 @@ describe("recipes under faults", () => {
     });
   }
 
-  it("repeat the same run for the same seed", async () => {
+  it("repeat the same run for the same seed", { tags: "full" }, async () => {
     for (let seed = 1; seed <= sized(3, 17); seed++)
       expect(await runRecipes(seed), `seed ${seed}`).toEqual(await runRecipes(seed));
   });

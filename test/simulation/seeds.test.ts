@@ -1,5 +1,5 @@
 /** Nine fixed seeds, which cover all special situations. `seeds.timed.test.ts` runs more. */
-// @module-tag ci
+// @module-tag full
 
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";

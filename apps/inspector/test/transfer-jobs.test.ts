@@ -22,13 +22,17 @@ async function transfer(what: "copy" | "move") {
   return { copse, run, start, started };
 }
 
-it.each(["copy", "move"] as const)("a %s starts none of 300 delayed jobs", async (what) => {
-  const { copse, start, started } = await transfer(what);
-  await start();
-  expect(started).toEqual([]);
-  expect((await countJobs(copse, "/to")).delayed).toBe(300);
-  expect((await countJobs(copse, "/from")).delayed).toBe(what === "copy" ? 300 : 0);
-});
+it.each(["copy", "move"] as const)(
+  "a %s starts none of 300 delayed jobs",
+  { tags: "ci" },
+  async (what) => {
+    const { copse, start, started } = await transfer(what);
+    await start();
+    expect(started).toEqual([]);
+    expect((await countJobs(copse, "/to")).delayed).toBe(300);
+    expect((await countJobs(copse, "/from")).delayed).toBe(what === "copy" ? 300 : 0);
+  },
+);
 
 it("a copy whose second batch got no answer continues", async () => {
   const { copse, run, start, started } = await transfer("copy");

@@ -11,7 +11,9 @@ const fields = fc.array(
 const textOf = (pairs: [string, unknown][], ...more: string[]): string =>
   `{ ${[...pairs.map((pair) => pair.map((one) => JSON.stringify(one)).join(": ")), ...more].join(",\n")} }`;
 
-it("a long field that both sides share changes no difference, also with repeated keys", async () => {
+it("a long field that both sides share changes no difference, also with repeated keys", {
+  tags: "ci",
+}, async () => {
   await fc.assert(
     fc.property(fields, fields, fields, (shared, before, after) => {
       const [was, is] = [

@@ -66,7 +66,7 @@ describe("a frame from bytes", () => {
     expect([write(4_999), write(5_000)]).toMatchObject([{ code: "TOO_LARGE" }, { op: "set" }]);
   });
 
-  it("means the same as its text", async () => {
+  it("means the same as its text", { tags: "ci" }, async () => {
     await fc.assert(
       fc.property(oddFrames, (text) => {
         const frame = frameOf(Buffer.from(text));

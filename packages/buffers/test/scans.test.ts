@@ -19,7 +19,9 @@ function frameAt(offset: number, text: string): string | CutFrame {
   return frameOf(memory.subarray(offset, -5)) as string | CutFrame;
 }
 
-it("keeps each text with short escapes, with its length in bytes and in units", async () => {
+it("keeps each text with short escapes, with its length in bytes and in units", {
+  tags: "ci",
+}, async () => {
   const part = fc.oneof(textOf('"', ...plain), textOf('"', '"', "\\", "\n", ...plain));
   await fc.assert(
     fc.property(part, part, (before, after) => {
@@ -38,7 +40,9 @@ it("keeps each text with short escapes, with its length in bytes and in units", 
   );
 });
 
-it("accepts and refuses the same literals as JSON.parse, also in a frame that is cut short", async () => {
+it("accepts and refuses the same literals as JSON.parse, also in a frame that is cut short", {
+  tags: "ci",
+}, async () => {
   const valid = textOf('\\"', '\\"', "\\\\", "\\n", ...plain);
   const odd = fc.constantFrom("", '"', "\\", "\\/", "\\u0041", "\\u12", "\\x", "\n", "\0");
   const ending = fc.constantFrom('"}', '"}', '","a":"\\""}', '"', "", "\\");

@@ -54,21 +54,25 @@ it.runIf(hasEtcd("a lease"))(
   },
 );
 
-it.runIf(hasEtcd("snapshots"))("only a newer snapshot replaces the shared one", async () => {
-  const snapshots = new SharedSnapshots(await client(), new Keys("saved"));
-  const newestAfter = async (index: number): Promise<string> => {
-    const pieces = [`state ${index}`];
-    const reading: Pick<SnapshotReading, "next" | "close"> = {
-      next: (done) => done(null, pieces.shift() ?? null),
-      close: () => {},
+it.runIf(hasEtcd("snapshots"))(
+  "only a newer snapshot replaces the shared one",
+  { tags: "ci" },
+  async () => {
+    const snapshots = new SharedSnapshots(await client(), new Keys("saved"));
+    const newestAfter = async (index: number): Promise<string> => {
+      const pieces = [`state ${index}`];
+      const reading: Pick<SnapshotReading, "next" | "close"> = {
+        next: (done) => done(null, pieces.shift() ?? null),
+        close: () => {},
+      };
+      await snapshots.save(reading as SnapshotReading, { ...beginning, index, revision: index });
+      return snapshots.piece((await snapshots.newest())!, 0);
     };
-    await snapshots.save(reading as SnapshotReading, { ...beginning, index, revision: index });
-    return snapshots.piece((await snapshots.newest())!, 0);
-  };
-  expect(await newestAfter(10)).toBe("state 10");
-  expect(await newestAfter(20)).toBe("state 20");
-  expect(await newestAfter(15)).toBe("state 20");
-});
+    expect(await newestAfter(10)).toBe("state 10");
+    expect(await newestAfter(20)).toBe("state 20");
+    expect(await newestAfter(15)).toBe("state 20");
+  },
+);
 
 it.runIf(hasEtcd("a watch")).each(["breaks", "goes on"])(
   "every entry is read if the watch %s after a fragment",

@@ -38,7 +38,7 @@ const stats = fc.record({
   ephemeralOwner: fc.option(text),
 });
 
-it("a reply to one op counts its size correctly", async () => {
+it("a reply to one op counts its size correctly", { tags: "ci" }, async () => {
   const kinds = fc.constantFrom<Pick<Stat, "ttl" | "container">>(
     {},
     { ttl: 1 },

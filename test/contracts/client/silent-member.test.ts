@@ -189,7 +189,7 @@ it.each([true, false])("a read that can't fit fails, if seesBytes is %s", async 
   expect(copse.sessionId).toBe(sessionId);
 });
 
-it("a write that can't fit fails, and isn't applied", async () => {
+it("a write that can't fit fails, and isn't applied", { tags: "ci" }, async () => {
   const { hub, net, connect, follower } = await network();
   const copse = await connect(follower, 30_000);
   const { sessionId } = copse;

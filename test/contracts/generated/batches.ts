@@ -16,7 +16,7 @@ export const timeout = 600_000;
 const shrinkingEndsMs = timeout - 120_000;
 
 const batchSize = 10;
-export const batches = Array.from({ length: sized(2, 34) }, (_, batch) => seed + batch);
+export const batches = Array.from({ length: sized(1, 34) }, (_, batch) => seed + batch);
 
 export async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
   if (!hasCommit("waiters of the previous release", previousCommit())) return;

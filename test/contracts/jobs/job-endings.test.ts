@@ -49,7 +49,7 @@ describe("J10: job.snooze", () => {
     },
   );
 
-  it("has no limit, and leaves the job all its attempts", async () => {
+  it("has no limit, and leaves the job all its attempts", { tags: "ci" }, async () => {
     const { jobs, calls, work, failed } = await queue();
     await jobs.put("x");
     const run = (job: ExtendableJob) =>
@@ -137,7 +137,7 @@ describe("J3: by default", () => {
     expect(done).toEqual(all);
   });
 
-  it("a job has 12 attempts, which last 18 minutes", async () => {
+  it("a job has 12 attempts, which last 18 minutes", { tags: "ci" }, async () => {
     const { jobs, calls, work, failed } = await queue();
     await jobs.put("x");
     await work(1_120_000, () => Promise.reject("down"));

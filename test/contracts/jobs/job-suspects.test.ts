@@ -45,7 +45,9 @@ it.each([2, 5])("J6: a turn leaves no timer behind, with %i attempts", async (at
   expect(process.timers.size).toBe(0);
 });
 
-it("J6: the suspects of one worker stay apart for longer than ten minutes", async () => {
+it("J6: the suspects of one worker stay apart for longer than ten minutes", {
+  tags: "ci",
+}, async () => {
   const { rig, hub, started, crashWith } = await workers();
   await crashWith("endless", "1000");
   rig.start({ sessionTimeoutMs: 60_000 });

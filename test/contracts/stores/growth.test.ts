@@ -121,7 +121,7 @@ describe("the difference between two points of the history", () => {
     ]);
   });
 
-  it("agrees with asOf for each pair of points, in both directions", async () => {
+  it("agrees with asOf for each pair of points, in both directions", { tags: "ci" }, async () => {
     const { copse } = await start(3);
     const first = copse.zxid;
     for (const data of ["a", "a", "0"]) await copse.set("/c/0", data);

@@ -193,7 +193,7 @@ const step = fc.tuple(
 );
 
 it("[Y23] [Y27] views agree under random logins, outages and broken values", {
-  tags: "ci",
+  tags: "full",
   timeout: sized(300_000, 2_400_000),
 }, async () => {
   const steps = fc.array(step, { minLength: 5, maxLength: 25 });

@@ -2,7 +2,7 @@
  * The command accepts paths, times, URLs and values as people type and pipe them, and warns of
  * mistakes.
  */
-// @module-tag ci
+// @module-tag full
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

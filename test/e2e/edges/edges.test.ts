@@ -168,7 +168,7 @@ describe("an edge", () => {
     await Promise.all([writer!.close(), follower!.close()]);
   });
 
-  it("dies, and its clients continue their sessions elsewhere", async () => {
+  it("dies, and its clients continue their sessions elsewhere", { tags: "full" }, async () => {
     const { ensemble, first, second } = await withEdges();
     const client = await connect([first.url, second.url]);
     const writer = await connect(ensemble.urls);
@@ -270,7 +270,7 @@ describe("an edge", () => {
     await client.close();
   });
 
-  it("saves a complete snapshot of its state", async () => {
+  it("saves a complete snapshot of its state", { tags: "full" }, async () => {
     const { first } = await withEdges();
     const client = await connect(first.url);
     await client.create("/large", "é".repeat(300_000));
@@ -312,7 +312,9 @@ describe("an edge", () => {
     expect(lost.err).toContain("--of HOST:PORT");
   });
 
-  it("has a unique name: another one is refused, and accepted when the first has gone", async () => {
+  it("has a unique name: another one is refused, and accepted when the first has gone", {
+    tags: "full",
+  }, async () => {
     const peer = `127.0.0.1:${await freePort()}`;
     const data = join(temporaryFolder("edge"), "data");
     const hub = await serve(data, await freePort(), "--peer-listen", peer);
@@ -359,7 +361,9 @@ describe("an edge", () => {
   });
 });
 
-it("an edge exits when all its feeders have another cluster, and not before", async () => {
+it("an edge exits when all its feeders have another cluster, and not before", {
+  tags: "full",
+}, async () => {
   const [peer, spare] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
   const newHub = async (at: string) =>
     (await serve(temporaryFolder("fed"), await freePort(), "--peer-listen", at)).process;

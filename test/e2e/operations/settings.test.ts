@@ -1,5 +1,5 @@
 /** `check-config` and a start report invalid settings. */
-// @module-tag ci
+// @module-tag full
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -17,6 +17,7 @@ import { mayUse } from "../../support/machine.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";
 import { proxyCommand } from "../../support/proxy-programs.ts";
 import { RawClient } from "../../support/raw-client.ts";
+import { sampled } from "../../support/sizes.ts";
 import { forVisitors } from "../../support/visitors.ts";
 
 const isHere = mayUse("the proxies of init", ["nginx", "nginx"], ["caddy", "caddy"]);
@@ -125,7 +126,7 @@ describe.runIf(isHere).each(["nginx", "caddy"])("%s", (proxy) => {
   );
 });
 
-describe.runIf(isHere).each(["nginx", "caddy"])("behind %s", (proxy) => {
+describe.runIf(isHere).each(sampled(["nginx", "caddy"]))("behind %s", (proxy) => {
   const top = join(temporaryFolder("proxied"), "hub");
   const members = new Map<number, Process>();
   let port = 0;

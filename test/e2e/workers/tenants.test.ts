@@ -1,7 +1,7 @@
 /**
  * A service for many tenants, with real processes: one tenant's hung job delays no other tenant.
  */
-// @module-tag ci
+// @module-tag full
 
 import { connect } from "copse/client";
 import { countJobs, workQueue } from "copse/recipes/work-queue";

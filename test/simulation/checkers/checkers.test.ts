@@ -60,7 +60,7 @@ describe("the linearizability checker", () => {
     expect(isRegisterLinearizable([failed])).toBe(true);
   });
 
-  it("agrees with every verdict on Jepsen's histories of etcd", () => {
+  it("agrees with every verdict on Jepsen's histories of etcd", { tags: "full" }, () => {
     if (!hasOracle("the verdicts of others", oracles)) return;
     const verdicts = JSON.parse(readFileSync(join(oracles, "verdicts.json"), "utf8")) as Record<
       string,

@@ -7,9 +7,7 @@ export interface Mutation {
   readonly foundBy?: string;
   /** The seeds that have the situation that it needs (`run.ts`). Default: all. */
   readonly among?: readonly [first: number, step: number];
-  /** A new search may take minutes, so only `test:full` tries it. */
-  readonly isRare?: boolean;
-  /** CI tries it in addition to its sample. */
+  /** CI tries it too. Only `test:full` tries the others. */
   readonly isAlwaysTried?: boolean;
   /** The function of the bundle that runs a seed; `runSeed` if absent. */
   readonly runs?: string;

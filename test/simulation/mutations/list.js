@@ -21,7 +21,6 @@ export const mutations = [
     name: "M1",
     what: "a vote leaves before it is synced",
     violates: /^(S1|S7):/,
-    isRare: true,
     patches: [
       {
         file: `${raft}/roles/election.ts`,
@@ -95,7 +94,6 @@ export const mutations = [
     name: "M7",
     what: "a vote does not look at how new the candidate's log is",
     violates: /^S5:/,
-    isRare: true,
     patches: [
       {
         file: `${raft}/roles/election.ts`,
@@ -206,7 +204,6 @@ export const mutations = [
     what: "taking a snapshot keeps a tail that conflicts with it",
     violates: /^S3:/,
     among: [3, 8],
-    isRare: true,
     patches: [
       {
         file: `${raft}/log.ts`,
@@ -398,7 +395,6 @@ export const mutations = [
     what: "a signal says what it was told last, and does not look",
     violates: /^S21:/,
     among: [6, 8],
-    isRare: true,
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
@@ -449,7 +445,6 @@ export const mutations = [
     name: "M30",
     what: "a new leader begins at its own clock, whatever the time was",
     violates: /^S22:/,
-    isRare: true,
     patches: [
       {
         file: `${replica}/order/state-time.ts`,

@@ -1,4 +1,4 @@
-/** The simulator catches each known bug. CI tries a fixed sample, and `test:full` tries all. */
+/** The simulator catches each known bug. CI tries a few, and `test:full` tries all. */
 // @module-tag ci
 
 import { existsSync } from "node:fs";
@@ -9,7 +9,6 @@ import { isFull } from "../../support/sizes.ts";
 import { mutations } from "./list.js";
 import { catchMutation, fitsSources } from "./run.js";
 
-const sampleStep = 14;
 const triesMax = 300;
 
 it("each known bug has its own name, fits the sources, and says what catches it", () => {
@@ -21,7 +20,7 @@ it("each known bug has its own name, fits the sources, and says what catches it"
   expect(unguarded.map(({ name }) => name)).toEqual([]);
 });
 
-it("a crash of the process does not count as a catch", async () => {
+it("a crash of the process does not count as a catch", { tags: "full" }, async () => {
   const from = "const world = new World(seed);";
   const patches = [{ file: "test/simulation/run.ts", from, to: `process.exit(1); ${from}` }];
   const crash = { name: "crash", what: "", violates: /^S1:/, patches };
@@ -33,10 +32,7 @@ it("a crash of the process does not count as a catch", async () => {
 
 describe("the simulator", () => {
   const simulated = mutations.filter(({ foundBy }) => foundBy === undefined);
-  const sample = simulated
-    .filter(({ isRare }) => isRare !== true)
-    .filter(({ isAlwaysTried }, at) => isAlwaysTried === true || at % sampleStep === 0);
-  for (const mutation of isFull ? simulated : sample)
+  for (const mutation of simulated.filter(({ isAlwaysTried }) => isFull || isAlwaysTried))
     it(`catches ${mutation.name}: ${mutation.what}`, { timeout: 1_200_000 }, async () => {
       const { seed, failure } = await catchMutation(mutation, triesMax);
       expect(seed, `no seed broke ${mutation.violates}; last failure: ${failure}`).not.toBeNull();

@@ -62,7 +62,6 @@ const list = [
     name: "R5",
     what: "the client expires itself too late",
     violates: /^S19:/,
-    isRare: true,
     patches: [
       {
         file: `${client}/session/liveness.ts`,
